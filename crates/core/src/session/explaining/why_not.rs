@@ -7,6 +7,7 @@ mod answer;
 mod cause;
 mod churn;
 mod client;
+mod dials;
 mod failures;
 mod fate;
 mod fix;

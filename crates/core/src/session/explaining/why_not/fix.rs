@@ -1,6 +1,7 @@
 //! The single actions that a remedy can be made of, and the labels of their buttons.
 
 use super::churn::{self, USUAL_CLOCK};
+use super::dials;
 use super::retries::{Pattern, Retries};
 use super::trial::{self, Trial};
 use super::wait::{Wait, lacks_leader};
@@ -195,6 +196,7 @@ pub(super) fn longer_timeout(world: &World, wait: &Wait, retries: &Retries) -> V
     let exchange = churn::round_trip(world) + fsync + fsync;
     let least = Micros((exchange.0 / TIMEOUT_GRAIN.0 + 1) * TIMEOUT_GRAIN.0 * EXCHANGES);
     let value = match timeout.option.kind {
+        _ if let Some(mark) = dials::at_least(world, timeout.option, least) => mark.to_string(),
         OptionKind::Range { .. } => display_range(&(least..=least + least)),
         _ => least.to_string(),
     };
@@ -260,7 +262,10 @@ pub(super) fn label(world: &World, action: &Action) -> Option<String> {
         Action::Propose { proposer, value, .. } => {
             tr!("propose {value} at {node}", value, node = name(proposer))
         }
-        Action::Set { option, value } => tr!("set {option} to {value}", option, value),
+        Action::Set { option, value } => {
+            let (option, value) = dials::words(world, action).unwrap_or((option, value));
+            tr!("set {option} to {value}", option, value)
+        }
         Action::SetLocal(Local::Loss(from, to, _) | Local::Latency(from, to, _)) => {
             tr!("repair the link from {from} to {to}", from = name(from), to = name(to))
         }

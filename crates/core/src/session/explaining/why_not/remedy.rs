@@ -4,6 +4,7 @@
 //! Then every single action is tried. If none is enough, all are applied together, and then left
 //! out one by one for as long as the wait still ends. No action of a remedy is therefore spare.
 
+use super::dials;
 use super::fix::{self, Fix};
 use super::retries::Retries;
 use super::trial::{self, Trial};
@@ -230,8 +231,14 @@ impl Search<'_> {
         Some(actions)
     }
 
-    fn remedy(self, Success { actions, outcome, .. }: Success) -> Remedy {
+    fn remedy(self, mut success: Success) -> Remedy {
         let world = self.world;
+        let whole = dials::with_whole_dials(world, &success.actions);
+        if whole.len() != success.actions.len() {
+            success = self.verify(success.fixes.clone(), whole).unwrap_or(success);
+        }
+
+        let Success { actions, outcome, .. } = success;
         let mut now = world.now();
         let statement = |action: &Action| match *action {
             Action::Wait(until) => Some(Statement::Run(until - std::mem::replace(&mut now, until))),

@@ -1,0 +1,60 @@
+//! Relates a remedy's settings to the lab's dials, which are what the reader has turned.
+
+use crate::language::lookup;
+use crate::protocol::dials::Dial;
+use crate::protocol::options::{OptionSpec, OptionValue};
+use crate::protocol::time::Micros;
+use crate::sim::action::Action;
+use crate::sim::world::World;
+
+/// The dial that has this option, with the option's value at each position.
+fn dial_of(world: &World, option: &OptionSpec) -> Option<(&'static Dial, Vec<&'static str>)> {
+    world.protocol().profile().dials.iter().find_map(|dial| {
+        let column = dial.options.iter().position(|name| *name == option.name)?;
+        Some((dial, dial.positions.iter().map(|(_, values)| values[column]).collect()))
+    })
+}
+
+/// The dial and the position to which an action sets one of that dial's options.
+fn position(world: &World, action: &Action) -> Option<(&'static Dial, usize)> {
+    let Action::Set { option, value } = action else { return None };
+    let (option, _) = world.settings().iter().find(|(known, _)| known.name == option)?;
+    let (dial, marks) = dial_of(world, option)?;
+    Some((dial, marks.iter().position(|mark| option.parse(mark) == option.parse(value))?))
+}
+
+/// The name of that dial, and the label of that position.
+pub(super) fn words(world: &World, action: &Action) -> Option<(&'static str, &'static str)> {
+    let (dial, position) = position(world, action)?;
+    Some((lookup(dial.name), lookup(dial.positions[position].0)))
+}
+
+/// The first value on an option's dial that waits at least this long.
+pub(super) fn at_least(world: &World, option: &OptionSpec, least: Micros) -> Option<&'static str> {
+    dial_of(world, option)?.1.into_iter().find(|mark| match option.parse(mark) {
+        Ok(OptionValue::Range(range)) => *range.start() >= least,
+        Ok(OptionValue::Length(length)) => length >= Some(least),
+        _ => false,
+    })
+}
+
+/// The actions with all options of each dial that they turn. Otherwise, a dial would show a value that is only half true.
+pub(super) fn with_whole_dials(world: &World, actions: &[Action]) -> Vec<Action> {
+    let (mut all, mut turned) = (Vec::new(), Vec::new());
+    for action in actions {
+        let Some((dial, position)) = position(world, action) else {
+            all.push(action.clone());
+            continue;
+        };
+        if !turned.contains(&dial) {
+            turned.push(dial);
+            all.extend(dial.options.iter().zip(dial.positions[position].1).map(
+                |(option, value)| Action::Set {
+                    option: option.to_string(),
+                    value: value.to_string(),
+                },
+            ));
+        }
+    }
+    all
+}
