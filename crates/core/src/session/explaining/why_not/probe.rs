@@ -8,6 +8,7 @@ use crate::scenario::command::CommandText;
 use crate::scenario::statement::Statement;
 use crate::scenario::word::Word;
 use crate::session::Session;
+use crate::sim::action::Action;
 
 /// The clients that may send it.
 const CLIENTS: [ClientId; 3] = [ClientId(1), ClientId(2), ClientId(3)];
@@ -85,7 +86,25 @@ impl Session {
     #[doc(hidden)]
     pub fn next_proposal(&self, proposer: NodeId, asked: Option<&str>) -> Statement {
         let proposer = Word::new(self.world().cluster().name(proposer));
-        Statement::Propose { proposer, value: Word::new(asked.unwrap_or(VALUE)), round: None }
+        let value = asked.map(String::from).or_else(|| self.value_of_story());
+        Statement::Propose {
+            proposer,
+            value: Word::new(value.unwrap_or(VALUE.into())),
+            round: None,
+        }
+    }
+
+    /// The last value that a story proposes and that is not chosen, or else its last one.
+    fn value_of_story(&self) -> Option<String> {
+        let story = self.history().branches().first().filter(|_| !self.stops().is_empty())?;
+        let values =
+            Vec::from_iter(story.actions().iter().filter_map(|(_, action)| match action {
+                Action::Propose { value, .. } => Some(value.to_string()),
+                _ => None,
+            }));
+
+        let chosen = self.world().global("chosen").map(|value| value.to_string());
+        values.iter().rfind(|value| chosen.as_ref() != Some(*value)).or(values.last()).cloned()
     }
 
     /// A client that is not waiting. If the value is a person's name, that person sends it, or else another one who can
