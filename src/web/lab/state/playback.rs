@@ -12,6 +12,7 @@ use quorarium_core::render::message::Flights;
 use quorarium_core::session::scene::Scene;
 use quorarium_core::session::traffic::{Tempo, Traffic};
 use quorarium_core::session::watching;
+use quorarium_core::sim::event::EventKind;
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -401,6 +402,25 @@ impl Playback {
         self.stop_at(run);
         self.captions = Captions::after(&run.shown.scene);
         self.pace.start();
+    }
+
+    /// Takes the steps of the move with which a replay begins, because the reader has just made it and expects to see it. A message
+    /// that they deliver is seen to leave anyway.
+    pub(crate) fn show_move_at_once(&mut self, run: &mut LabRun) {
+        let (session, last) = (run.session(), self.replay.unwrap_or_default());
+        let kind =
+            |step| session.record(step).filter(|event| event.by_hand).map(|event| event.kind);
+        let Some(first) = kind(session.position() + 1).filter(|kind| *kind != EventKind::Deliver)
+        else {
+            return;
+        };
+
+        let steps = (session.position() + 1..=last).take_while(|step| kind(*step) == Some(first));
+        if let Some(end) = steps.last() {
+            run.session_mut().seek(end);
+            self.stop_at(run);
+            self.captions = Captions::after(&run.shown.scene);
+        }
     }
 
     /// Skips to the end of the replay. Returns false if no replay was in progress.

@@ -150,7 +150,12 @@ impl LabLesson {
         } else if self.part.awaits_result(is_replaying) {
             state.playback.end_replay(&mut state.run);
         } else if let Some(next) = reading.next() {
+            let is_invited = state.hands_on.invited.is_some() && !is_replaying;
             self.go_to(next, true);
+            if is_invited {
+                let LabState { playback, run, .. } = &mut self.lab.state;
+                playback.show_move_at_once(run);
+            }
         } else {
             self.part.leave(true, self.is_presenting());
         }

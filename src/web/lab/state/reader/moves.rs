@@ -96,6 +96,10 @@ pub fn run(state: &mut LabState, command: Command) {
             run(state, Command::Return);
             return run(state, command);
         }
+        Command::Next if state.hands_on.invited.is_some() => {
+            play_to(state, place.next());
+            return state.playback.show_move_at_once(&mut state.run);
+        }
         Command::Next => return play_to(state, place.next()),
         Command::Back => place.previous(),
         Command::Stop(number) => place.cues.iter().position(|cue| cue.number == number),
