@@ -123,10 +123,17 @@ impl Scene {
                     (true, _) => tr!("{name}: new members", name),
                 };
                 let needed = self.quorum_of(kind, group.nodes.len());
-                let (counted, subject) = match electors {
+                let (mut counted, mut subject) = match electors {
                     Some(all) => (all & group.nodes, tr!("voted for {node}", node = name)),
                     None => (group.counted, group.subject.clone()),
                 };
+
+                // The majority for an earlier entry would hide that there is none for the next.
+                let reached = self.reached_by(user.id) & group.nodes;
+                if user.view.leads && counted.len() >= needed && reached.len() < needed {
+                    (counted, subject) = (reached, tr!("reachable").to_string());
+                }
+
                 all.push(Outline {
                     title,
                     voters: group.nodes,
@@ -138,6 +145,13 @@ impl Scene {
             }
         }
         all
+    }
+
+    /// The running nodes that can exchange messages with this one.
+    fn reached_by(&self, node: NodeId) -> NodeSet {
+        let is_cut = |from: NodeId, to: NodeId| self.cuts.contains(&(from.index(), to.index()));
+        let running = self.nodes_where(|other| other.up && !other.paused);
+        running.iter().filter(|other| !is_cut(node, *other) && !is_cut(*other, node)).collect()
     }
 
     /// The nodes that have voted for a new leader. Until a follower acknowledges its no-op, they are the majority that matters.
