@@ -96,7 +96,8 @@ pub fn view(ghost: &Ghost, nodes: &Nodes<Etcd>) -> Option<Payload> {
         }
     };
     let copies = copies(ghost, nodes);
-    let mut view = View { titles: ["etcd", msg!("Lease")], copies, ..View::default() };
+    let titles = ["etcd", msg!("Lease")];
+    let mut view = View { titles, is_ordered_by_revision: true, copies, ..View::default() };
     let prefix = format!("{}/", lock.path);
     for other in ghost.store.with_prefix("").filter(|it| !it.key.starts_with(&prefix)) {
         view.paths.push(vec![node(&other.key, other.key.to_string(), other.value.to_string())]);

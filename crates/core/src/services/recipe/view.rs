@@ -15,6 +15,8 @@ use crate::services::copies::Copies;
 pub struct View {
     /// The name of the service, and its word for what keeps a client's nodes alive.
     pub titles: [&'static str; 2],
+    /// True if a queue is ordered by its nodes' tokens, which are revisions, and not by their names.
+    pub is_ordered_by_revision: bool,
     /// The root-to-leaf paths of the committed tree, with the most recently changed path last.
     pub paths: Vec<Vec<Node>>,
     /// Each running server's own copy of the most recently changed node.

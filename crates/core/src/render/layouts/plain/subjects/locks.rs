@@ -176,9 +176,17 @@ fn queue(plan: &Plan, places: &Places) -> Shape {
     let has_lock = scene.recipes().is_some_and(|view| view.lock.is_some());
     let chip = |index: usize| {
         let node = column(plan, index)?.node.as_ref()?;
+        let look = if node.epoch > 0 { Look::Committed } else { Look::Gone };
+
+        // A key in etcd is named after its lease, whose number says nothing about the order.
+        if scene.recipes()?.is_ordered_by_revision {
+            let revision = &node.note;
+            let forms = vec![tr!("revision {revision}", revision), format!("rev {revision}")];
+            return Some((index, Chip { look, forms }));
+        }
+
         let name = chips::unpadded(&node.name);
         let with_data = (!has_lock).then(|| format!("{name}: {}", named(scene, &node.note)));
-        let look = if node.epoch > 0 { Look::Committed } else { Look::Gone };
         Some((index, Chip { look, forms: with_data.into_iter().chain([name]).collect() }))
     };
     let (owners, own): (Vec<usize>, Vec<Chip>) = people(plan).into_iter().filter_map(chip).unzip();
