@@ -203,16 +203,25 @@ fn replicas(plan: &Plan) -> Vec<Shape> {
 fn desired(plan: &Plan, band: &Band, status: &ClusterStatus) -> Shape {
     let pod = |pod: &Object| {
         let Object { owner, node, .. } = pod;
-        let is_lost = pod.is_deleting || (pod.is_running && !pod.is_ready);
         if node.is_empty() {
             return Chip {
                 look: Look::Pending,
                 forms: vec![tr!("{owner} unassigned", owner), owner.to_string()],
             };
         }
-        let forms =
-            vec![tr!("{owner} on {node}", owner, node), tr!("on {node}", node), node.to_string()];
-        Chip { look: if is_lost { Look::OutOfDate } else { Look::Committed }, forms }
+
+        let placed = tr!("{owner} on {node}", owner, node);
+        let (look, state) = match pod {
+            Object { is_deleting: true, .. } => (Look::OutOfDate, tr!("terminating")),
+            Object { is_running: false, .. } => (Look::Pending, tr!("pending")),
+            Object { is_ready: false, .. } => (Look::OutOfDate, tr!("not ready")),
+            _ => {
+                let forms = vec![placed, tr!("on {node}", node), node.to_string()];
+                return Chip { look: Look::Committed, forms };
+            }
+        };
+        let forms = vec![format!("{placed}: {state}"), format!("{node}: {state}"), state.into()];
+        Chip { look, forms }
     };
     let mut all = Vec::from_iter(status.objects.of(Kind::Pod).iter().map(|own| pod(own)));
     let caption = if all.is_empty() { tr!("Objects") } else { tr!("Pods") };
