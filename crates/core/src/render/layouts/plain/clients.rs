@@ -10,7 +10,7 @@ use crate::scenario::picture_parts::Part;
 use crate::session::showing::plain_contents::Caller;
 use crate::session::showing::scene::MessageEnd;
 
-fn is_person(plan: &Plan, caller: &Caller) -> bool {
+pub(super) fn is_person(plan: &Plan, caller: &Caller) -> bool {
     let name = plan.scene.name_of(&caller.end);
     plan.scene.shows(Part::People) || plan.settings.people.iter().any(|person| person == name)
 }

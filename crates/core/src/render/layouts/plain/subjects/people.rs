@@ -84,7 +84,12 @@ pub(super) fn draw(plan: &mut Plan, index: usize, status: &Status, signs: Vec<Sh
     let mut parts = clients::figure(plan, &caller, &name, body);
     parts.extend(signs);
     if own.is_some_and(|node| node.up && node.paused) {
-        parts.push(node::pause_tag(Point::new(0, font.size * 17 / 20 - body.height() / 2)));
+        // A person has the sign on their head, but a box has its name there.
+        parts.push(node::pause_tag(if clients::is_person(plan, &caller) {
+            Point::new(0, font.size * 17 / 20 - body.height() / 2)
+        } else {
+            Point::new(-body.width() / 2, -font.line())
+        }));
     }
 
     // The state gets all the lines that it needs, and the detail those that are left.
