@@ -4,6 +4,7 @@ use super::*;
 use crate::protocol::headline::Count;
 use crate::protocol::inspect::{BallotRow, Glyph, LogCell, NodeView};
 use crate::protocol::membership::Standing;
+use crate::protocol::quorum_sizes::QuorumKind;
 use crate::protocol::window::Window;
 
 impl World {
@@ -40,12 +41,20 @@ impl World {
         NodeView { certificates, standing, ..view }
     }
 
-    /// What a node is in the configuration that matters now. Where leaders disagree, it is a voter if any of them counts it.
+    /// What a node is in the configuration that matters now. Where servers disagree, it is a voter if any leader counts it, or if a
+    /// majority that could elect one does.
     fn standing_of(&self, node: NodeId) -> Standing {
         let standing = self.membership().standing(node);
-        let counts_it = |leader: NodeId| {
-            self.host(leader).process.as_ref().is_some_and(|process| process.status().leads)
-                && self.membership_at(leader).standing(node) == Standing::Voter
+        let has_it = |server: &NodeId| self.membership_at(*server).all_voters().contains(node);
+        let counts_it = |server: NodeId| {
+            let Some(process) = self.host(server).process.as_ref().filter(|_| has_it(&server))
+            else {
+                return false;
+            };
+            let alike = self.reachable_voters(server).iter().filter(has_it).collect();
+            process.status().leads
+                || (self.membership_at(server).has_quorum(QuorumKind::Election, alike)
+                    && self.leader().is_none_or(|leader| !self.links().is_whole(server, leader)))
         };
         let is_voter = standing == Standing::Voter || self.cluster().nodes().any(counts_it);
         if is_voter { Standing::Voter } else { standing }
