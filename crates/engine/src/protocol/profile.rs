@@ -97,6 +97,8 @@ pub struct Profile {
     pub main_action: Option<MainAction>,
     /// The dials beside the cluster in its lab.
     pub dials: &'static [Dial],
+    /// The invariant that its users rely on. If several are violated, this one is named first.
+    pub guarantee: Option<&'static str>,
 }
 
 impl Profile {
@@ -159,6 +161,7 @@ impl Profile {
         words: defaults::WORDS,
         main_action: None,
         dials: &[],
+        guarantee: None,
     };
 }
 

@@ -14,6 +14,7 @@ use quorarium_core::lesson::course::Overview;
 use quorarium_core::lesson::player::{Pending, Player, statements};
 use quorarium_core::lesson::{Control, Detail};
 use quorarium_core::link::View;
+use quorarium_core::protocol::invariant;
 use quorarium_core::render::target::Target;
 use quorarium_core::scenario::picture_parts::Part;
 use quorarium_core::session::consequences::{rules_off_label, violations_label};
@@ -100,9 +101,8 @@ impl LabLesson {
             && !is_asking
             && !picture.emphasis.hides_violations
             && !self.part.hides(Detail::Invariants);
-        let broken =
-            shown.invariants.iter().filter(|line| names_violations && line.broken.is_some());
-        let broken = Vec::from_iter(broken.map(|line| line.name));
+        let broken = shown.scene.broken.iter().filter(|_| names_violations);
+        let broken = Vec::from_iter(broken.map(|name| invariant::title(name)));
 
         html! {
             <>

@@ -161,7 +161,7 @@ pub fn rules_off_label(ids: &[&str]) -> Option<String> {
 }
 
 /// Says in one line which invariants are violated, in the fullest words that fit. A longer list than two would hide the first
-/// violation, from which the others follow. Returns `None` if all invariants hold.
+/// one, which matters most. Returns `None` if all invariants hold.
 #[doc(hidden)]
 pub fn violations_label(titles: &[&str], fits: &dyn Fn(&str) -> bool) -> Option<String> {
     let (invariant, others) = titles.split_first()?;
@@ -171,11 +171,9 @@ pub fn violations_label(titles: &[&str], fits: &dyn Fn(&str) -> bool) -> Option<
     }
 
     let folded = tr!("{invariant} and {count} more are violated", invariant, count = others.len());
-    Some(if fits(&folded) {
-        folded
-    } else {
-        tr!("{many} invariants violated", many = titles.len())
-    })
+    let shorter =
+        [folded, tr!("{invariant} violated", invariant)].into_iter().find(|words| fits(words));
+    shorter.or_else(|| Some(tr!("{many} invariants violated", many = titles.len())))
 }
 
 fn mark(world: &World, consequence: &Consequence) -> Option<Mark> {

@@ -529,8 +529,18 @@ pub(in crate::session) fn scene_with(
         extras,
         ballots,
         lower_ballots,
-        broken: world.breaches().iter().map(|breach| breach.invariant).collect(),
+        broken: violated(world),
     }
+}
+
+/// The violated invariants: the protocol's guarantee, and then the others in the order of their violations.
+fn violated(world: &World) -> Vec<&'static str> {
+    let mut names = Vec::from_iter(world.breaches().iter().map(|breach| breach.invariant));
+    let guarantee = world.protocol().profile().guarantee;
+    if let Some(index) = names.iter().position(|name| Some(*name) == guarantee) {
+        names[..=index].rotate_right(1);
+    }
+    names
 }
 
 fn speed(world: &World) -> Option<String> {
