@@ -6,7 +6,7 @@ use super::keys::Key;
 use super::storage::saved_work;
 use std::cell::Cell;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{DragEvent, Element, Event, EventTarget, File, KeyboardEvent};
+use web_sys::{DragEvent, Element, Event, EventTarget, File, KeyboardEvent, UiEvent};
 
 thread_local! {
     /// True if the reader's latest input, other than Space, came from the pointer rather than from a key.
@@ -14,11 +14,22 @@ thread_local! {
     /// True if the reader moved the focus to its current element with a key, and has not clicked since. Only then does that
     /// element get Space, which otherwise plays and pauses.
     static IS_FOCUS_CHOSEN: Cell<bool> = const { Cell::new(true) };
+    /// True if the last single click submitted a form.
+    static HAS_SUBMITTED: Cell<bool> = const { Cell::new(false) };
 }
 
 /// The action of a click: the element's `data-do` action, or else a press on the target that the element shows.
 pub fn click_action(event: &Event) -> Option<UiAction> {
     let target = element(event.target())?;
+
+    // A form's result may put another button under the second half of a double click.
+    if event.dyn_ref::<UiEvent>().is_none_or(|click| click.detail() < 2) {
+        HAS_SUBMITTED.set(target.closest("[type=submit]").is_ok_and(|button| button.is_some()));
+    } else if HAS_SUBMITTED.get() {
+        event.prevent_default();
+        return None;
+    }
+
     let found = target.closest("[data-do],[data-key]").ok()??;
     match found.get_attribute("data-do") {
         // Controls act when their value changes, and forms when they are submitted.
