@@ -196,14 +196,15 @@ impl Pointer {
             "pointermove" => {
                 let Some(drag) = &mut self.drag else { return Pointed::Nothing };
                 drag.line.extend(moves(pointer).iter().filter_map(|to| place(to, drawing, zoom)));
-                if drag.is_press() {
-                    return Pointed::Nothing;
-                }
 
-                // Chromium leaves a finger that starts sideways to the page, but WebKit takes it as soon as it turns.
+                // Chromium leaves a finger that starts sideways to the page. WebKit takes it as soon as it turns, unless its
+                // very first move was prevented.
                 let by = drag.by();
                 if drag.hold.is_none() && by.x.0.abs() > by.y.0.abs() {
                     drag.hold = Some(touch::keep(&drag.touched));
+                }
+                if drag.is_press() {
+                    return Pointed::Nothing;
                 }
 
                 // The click that ends the drag then goes to the stage, and not to whatever lies under the pointer.
@@ -284,14 +285,14 @@ impl Pointer {
         }
 
         // The reader of an embed is scrolling through the page around it, so only an invitation takes their finger.
-        let is_invited = is_on_line || is_on(".move-tag");
+        let is_invited = is_on_line || is_on(touch::CUT_TAG);
         let keeps_finger =
             is_invited || (!self.is_embedded && (message.is_some() || !touch::can_scroll(&stage)));
         Some(Drag {
             message,
             line: vec![at],
             guide,
-            is_from_tag: is_on(".cut-here + .move-tag"),
+            is_from_tag: is_on(touch::CUT_TAG),
             can_cut: self.can_cut,
             hold: keeps_finger.then(|| touch::keep(&touched)),
             touched,

@@ -8,6 +8,9 @@ use crate::web::dom_events;
 use gloo_events::{EventListener, EventListenerOptions};
 use web_sys::{Element, Event};
 
+/// The tag that invites a stroke. A swipe that starts on any other tag scrolls.
+pub const CUT_TAG: &str = ".cut-here + .move-tag";
+
 fn on_move(element: &Element, handle: fn(&Event)) -> EventListener {
     let options = EventListenerOptions::enable_prevent_default();
     EventListener::new_with_options(element, "touchmove", options, handle)
@@ -33,7 +36,7 @@ pub fn keep_until_handled(event: &Event, is_embedded: bool) -> Option<EventListe
     let touched = dom_events::element(event.target())?;
     let stage = touched.closest(".stage").ok()??;
 
-    let is_invited = touched.closest(".move-tag").is_ok_and(|found| found.is_some());
+    let is_invited = touched.closest(CUT_TAG).is_ok_and(|found| found.is_some());
     (is_invited || !(is_embedded || can_scroll(&stage))).then(|| keep(&touched))
 }
 
