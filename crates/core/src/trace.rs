@@ -26,6 +26,7 @@ pub use reading::{is_trace, read};
 pub use report::Report;
 
 use rules::Rule;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// The index of an event. The order of the events is all that the rules know about time.
@@ -42,6 +43,8 @@ pub struct Trace {
     events: Vec<Event>,
     calls: Vec<Call>,
     deaths: Vec<deaths::Death>,
+    /// The index of the death of each server in each of its lives.
+    death_of: BTreeMap<(Option<usize>, u64), usize>,
     races: Vec<races::Race>,
     dialect: fields::Dialect,
     notes: Vec<String>,

@@ -58,9 +58,9 @@ impl Death {
 impl Trace {
     /// Adds a death. The cause is known only after the test, so it may come in a second event about the same process.
     pub(super) fn add_death(&mut self, death: Death, us: Option<u64>) {
-        let process = |death: &Death| (death.server, death.life.unwrap_or(0));
-        if let Some(known) = self.deaths.iter_mut().find(|known| process(known) == process(&death))
-        {
+        let process = (death.server, death.life.unwrap_or(0));
+        let index = *self.death_of.entry(process).or_insert(self.deaths.len());
+        if let Some(known) = self.deaths.get_mut(index) {
             if death.cause.is_some() {
                 *known = Death { us: known.us, after: known.after, ..death };
             }
