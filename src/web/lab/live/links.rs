@@ -32,7 +32,7 @@ pub struct Code {
     pub reader: reader::Code,
 }
 
-lazy!(CODE: Code, links in scenarios, reader::STYLE, Code { open, snapshot, addressed, script: LabState::file_text, reader: reader::CODE });
+lazy!(CODE: Code, links in scenarios, reader::STYLE, Code { open, snapshot, addressed, script: LabState::saved_text, reader: reader::CODE });
 
 lazy!(REVIEW: fn(&str) -> String, review in story_after_scenarios, "", |text| check::notice(&check::scenario(text)));
 

@@ -5,6 +5,7 @@
 pub mod address;
 pub mod branch_edits;
 mod consent;
+mod file_view;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod frozen_links;
 mod opening;
