@@ -3,7 +3,7 @@
 use super::LiveLab;
 use crate::web::browser::lazy::{Loading, lazy, load_protocols};
 use crate::web::browser::{deployment, files, location, set_theme};
-use crate::web::lab::state::reader::moves::{rest_at, resume_what_if};
+use crate::web::lab::state::reader::moves::{later_stop, prefer_stop, rest_at, resume_what_if};
 use crate::web::lab::state::sharing::ScenarioText;
 use crate::web::lab::state::story::StoryTab;
 use crate::web::lab::state::{LabState, SEED, fresh_text};
@@ -54,6 +54,8 @@ pub struct Ready {
     pub stop: Option<RestingStop>,
     /// The record of a what-if, which a reload or the browser's Back restores.
     pub what_if: Option<String>,
+    /// True if a story opens with the lab's controls.
+    pub is_in_lab: bool,
 }
 
 fn open(lab: &mut LiveLab, wanted: Wanted) {
@@ -106,6 +108,8 @@ pub fn visit(
     state.choose_picture(query.take_value("picture", PictureChoice::of_viewer));
     let stop = query.take_value(RestingStop::PARAMETER, RestingStop::parse);
     let what_if = query.take_value(LabState::WHAT_IF, |text| Some(text.to_string()));
+    let is_in_lab =
+        query.take_value(LabState::IN_LAB, |text| (text == "1").then_some(())).is_some();
     let has_question = query.get("ask").is_some()
         && state.run.shown.scene.service.is_none()
         && !is_custom(protocol);
@@ -131,10 +135,10 @@ pub fn visit(
         state.sharing.is_opening = true;
         let protocol = protocol.to_string();
         return Some(Box::pin(async move {
-            let stop = stop.filter(|_| link.step.is_none());
             Ready {
                 stop,
                 what_if,
+                is_in_lab,
                 ..ready(Some(link), problems, text_of(&protocol, source).await).await
             }
         }));
@@ -194,7 +198,7 @@ pub async fn ready(
     {
         text = Err(problem);
     }
-    Ready { link, problems, text, stop: None, what_if: None }
+    Ready { link, problems, text, stop: None, what_if: None, is_in_lab: false }
 }
 
 impl Ready {
@@ -203,8 +207,14 @@ impl Ready {
         match self.text {
             _ if self.link.is_some() && self.link != state.sharing.followed => {}
             Ok(text) => {
-                state.open_text(&text, &self.link.unwrap_or_default(), self.problems);
-                self.stop.into_iter().for_each(|stop| rest_at(state, stop));
+                let link = self.link.unwrap_or_default();
+                state.open_text(&text, &link, self.problems);
+                let go_to = if link.step.is_some() { prefer_stop } else { rest_at };
+                self.stop.into_iter().for_each(|stop| go_to(state, stop));
+                if self.is_in_lab {
+                    state.open_in_lab();
+                    state.enter_branch();
+                }
                 self.what_if.iter().for_each(|record| resume_what_if(state, record));
             }
             Err(problem) => state.not_opened(problem),
@@ -216,7 +226,10 @@ impl Ready {
 pub fn snapshot(state: &LabState) -> Snapshot {
     let ((link, text), sharing) = (state.link(), &state.sharing);
     let bare = state.run.session().to_whole_scenario();
-    let parameters = state.parameters();
+    let mut parameters = state.parameters();
+    if let Some(stop) = later_stop(state) {
+        parameters.local.push(RestingStop::PARAMETER, &stop.to_string());
+    }
     Snapshot {
         path: state.path(),
         abridged: text.as_ref().filter(|text| **text != bare).map(|_| bare.clone()),

@@ -39,6 +39,10 @@ impl Reader {
         Reader { first_branch, ..Reader::default() }
     }
 
+    pub fn cue(&self) -> usize {
+        self.at
+    }
+
     /// True if the run was opened as a story, even if the reader has left it since.
     pub fn is_on(&self) -> bool {
         self.is_on

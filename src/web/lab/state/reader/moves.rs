@@ -151,6 +151,22 @@ pub fn rest_at(state: &mut LabState, stop: RestingStop) {
     }
 }
 
+/// The number of the stop that is shown, if its step alone would lead to an earlier one.
+pub fn later_stop(state: &LabState) -> Option<usize> {
+    let is_told = state.reader.is_on() || state.view_options.is_presenting;
+    let place = is_told.then(|| Place::of(state))?;
+    let first = place.cues.get(place.index_at(state.run.step()))?;
+    Some(place.cue()?.number).filter(|number| *number != first.number)
+}
+
+/// Chooses among the stops at the present step.
+pub fn prefer_stop(state: &mut LabState, stop: RestingStop) {
+    let (cues, step) = (Place::of(state).cues, state.run.step());
+    let found =
+        cues.iter().position(|cue| stop == RestingStop::Numbered(cue.number) && cue.step == step);
+    state.reader.at = found.unwrap_or(state.reader.at);
+}
+
 /// Restores the what-if of a story that has just been opened, and the stop at which it began.
 pub fn resume_what_if(state: &mut LabState, record: &str) {
     state.resume_what_if(record);

@@ -1,6 +1,7 @@
 //! Builds the link that takes another reader to the current state.
 
 use crate::web::lab::state::LabState;
+use crate::web::lab::state::excursion::Excursion;
 use crate::web::lab::state::story::StoryTab;
 use quorarium_core::language::msg;
 use quorarium_core::link::ready::KUBERNETES;
@@ -14,6 +15,8 @@ pub const TOO_LONG: &str =
 /// The link to the current step, which is rebuilt when the reader acts or pauses.
 #[derive(Default)]
 pub struct Address {
+    /// True if the address bar has a story with the lab's controls.
+    is_in_lab: bool,
     /// The URL or an error message, or `None` while the URL is being built.
     pub text: Option<Result<String, &'static str>>,
     /// Counts the changes that affect the URL, so that the deprecated tasks can discard work for an older revision.
@@ -36,7 +39,10 @@ pub(crate) struct Parameters {
 }
 
 /// What a URL records apart from the scenario itself: the branch, step, last step, fingerprint, view, Story tab and question.
-type Moment = (String, u64, u64, u64, Looks, Option<StoryTab>, String);
+type Moment = (String, u64, u64, u64, Looks, InStory, String);
+
+/// The open tab of the Story panel, the reader's cue, and whether they have left the story for the lab.
+type InStory = (Option<StoryTab>, usize, bool);
 
 /// The view, whether the clients' history is shown, and the reader's choice of picture.
 type Looks = (View, Option<bool>, Option<PictureChoice>);
@@ -84,7 +90,8 @@ impl LabState {
         let options = &self.view_options;
         let (branch, view) =
             (shown.branch().to_string(), (options.view, options.shows_history, options.picture));
-        let (story, question) = (self.view_options.story, self.ask.address.clone());
+        let story = (options.story, self.reader.cue(), self.is_story_in_lab());
+        let question = self.ask.address.clone();
         (branch, self.run.step(), shown.last_step, shown.fingerprint, view, story, question)
     }
 
@@ -143,7 +150,18 @@ impl LabState {
         // A reload keeps the Story panel and a what-if, but a link is for the story's readers.
         let mut local = self.record_what_if();
         self.view_options.story.iter().for_each(|tab| local.push("story", tab.name()));
+        if self.is_story_in_lab() {
+            local.push(Self::IN_LAB, "1");
+        }
         Parameters { shared, local }
+    }
+
+    /// The parameter that opens a story with the lab's controls.
+    pub(crate) const IN_LAB: &str = "lab";
+
+    /// True if the reader has asked for the lab's controls. A run that has left its story gets them anyway.
+    fn is_story_in_lab(&self) -> bool {
+        self.reader.is_on() && matches!(self.excursion, Excursion::InLab(_)) && !self.has_departed()
     }
 
     /// True if the address has a question of "Can this happen?".
@@ -161,12 +179,15 @@ impl LabState {
 
     /// True if the address bar shows another branch or another run, which the browser's Back button should return to.
     pub(crate) fn needs_new_entry(&self) -> bool {
-        self.sharing.address.branch.as_ref().is_some_and(|shown| shown != self.run.shown.branch())
+        let address = &self.sharing.address;
+        address.branch.as_ref().is_some_and(|shown| shown != self.run.shown.branch())
+            || (self.is_story_in_lab() && !address.is_in_lab)
     }
 
     /// Records that the address bar shows the current branch.
     pub(crate) fn enter_branch(&mut self) {
         self.sharing.address.branch = Some(self.run.shown.branch().to_string());
+        self.sharing.address.is_in_lab = self.is_story_in_lab();
     }
 }
 
