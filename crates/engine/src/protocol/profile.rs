@@ -98,7 +98,7 @@ pub struct Profile {
     /// The dials beside the cluster in its lab.
     pub dials: &'static [Dial],
     /// The invariant that its users rely on. If several are violated, this one is named first.
-    pub guarantee: Option<&'static str>,
+    pub main_invariant: Option<&'static str>,
 }
 
 impl Profile {
@@ -161,7 +161,7 @@ impl Profile {
         words: defaults::WORDS,
         main_action: None,
         dials: &[],
-        guarantee: None,
+        main_invariant: None,
     };
 }
 

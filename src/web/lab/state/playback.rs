@@ -406,6 +406,7 @@ impl Playback {
 
     /// Takes the steps of the move with which a replay begins, because the reader has just made it and expects to see it. A message
     /// that they deliver is seen to leave anyway.
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
     pub(crate) fn show_move_at_once(&mut self, run: &mut LabRun) {
         let (session, last) = (run.session(), self.replay.unwrap_or_default());
         let kind =

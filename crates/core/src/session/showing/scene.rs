@@ -533,11 +533,11 @@ pub(in crate::session) fn scene_with(
     }
 }
 
-/// The violated invariants: the protocol's guarantee, and then the others in the order of their violations.
+/// The violated invariants: the one that users rely on, and then the others in the order of their violations.
 fn violated(world: &World) -> Vec<&'static str> {
     let mut names = Vec::from_iter(world.breaches().iter().map(|breach| breach.invariant));
-    let guarantee = world.protocol().profile().guarantee;
-    if let Some(index) = names.iter().position(|name| Some(*name) == guarantee) {
+    let main = world.protocol().profile().main_invariant;
+    if let Some(index) = names.iter().position(|name| Some(*name) == main) {
         names[..=index].rotate_right(1);
     }
     names

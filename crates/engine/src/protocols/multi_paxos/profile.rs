@@ -62,7 +62,7 @@ pub(super) const PROFILE: Profile = Profile {
     phases: PHASES,
     words: Words::USUAL,
     dials: &[Dial::DELAY, Dial::LOSS, Dial::ELECTION_TIMEOUT],
-    guarantee: Some("Agreement"),
+    main_invariant: Some("Agreement"),
     ..Profile::PLAIN
 };
 

@@ -80,7 +80,7 @@ pub(super) const PROFILE: Profile = Profile {
     phases: PHASES,
     words: Words::USUAL,
     dials: &[Dial::DELAY, Dial::LOSS, BACKOFF_DIAL],
-    guarantee: Some("Agreement"),
+    main_invariant: Some("Agreement"),
     ..Profile::PLAIN
 };
 

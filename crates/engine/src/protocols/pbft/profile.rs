@@ -44,7 +44,7 @@ pub(super) const PROFILE: Profile = Profile {
     phases: PHASES,
     words: WORDS,
     main_action: Some(MainAction::Lie),
-    guarantee: Some("SafetyInv"),
+    main_invariant: Some("SafetyInv"),
     ..Profile::PLAIN
 };
 

@@ -87,7 +87,7 @@ pub(super) const PROFILE: Profile = Profile {
         ..Words::USUAL
     },
     dials: &[Dial::DELAY, Dial::LOSS, Dial::ELECTION_TIMEOUT],
-    guarantee: Some("State Machine Safety"),
+    main_invariant: Some("State Machine Safety"),
     ..Profile::PLAIN
 };
 

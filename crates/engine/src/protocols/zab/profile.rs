@@ -87,7 +87,7 @@ pub(super) const PROFILE: Profile = Profile {
     // SNAP and NEWLEADER remove transactions too, and "truncated" would suggest TRUNC.
     words: Words { truncated: msg!("discarded"), ..Words::USUAL },
     dials: &[Dial::DELAY, Dial::LOSS, TIMEOUT_DIAL],
-    guarantee: Some("Agreement"),
+    main_invariant: Some("Agreement"),
     ..Profile::PLAIN
 };
 

@@ -3,6 +3,7 @@
 use super::effects::at_rate;
 use super::scheduler::{label, nodes_of};
 use super::*;
+use crate::protocol::cluster::NodeSet;
 use crate::protocol::fact::fill;
 use crate::protocol::inspect::Variable;
 use crate::protocol::membership::{AdminRequest, JoinAs};
