@@ -14,6 +14,7 @@ mod fonts;
 mod legibility;
 mod meaning;
 mod messages;
+mod opposites;
 mod overviews;
 mod pipe;
 mod plain;

@@ -18,6 +18,7 @@ mod etcd_membership;
 mod etcd_model;
 mod etcd_recovery;
 mod etcd_sequence;
+mod outage;
 mod ports;
 mod stateright_checkers;
 #[cfg(target_os = "linux")]

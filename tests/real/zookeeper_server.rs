@@ -89,6 +89,19 @@ impl Server {
         String::from_utf8_lossy(&output.stdout).trim().to_string()
     }
 
+    /// What ZooKeeper's own command line prints on standard error for a command at its prompt.
+    pub fn zkcli(&self, command: &str) -> String {
+        let mut client = Command::new("java")
+            .args(["-cp", CLASSES, "org.apache.zookeeper.ZooKeeperMain", "-server", &self.address])
+            .stdin(Stdio::piped())
+            .stdout(Stdio::null())
+            .stderr(Stdio::piped())
+            .spawn()
+            .expect("Java starts");
+        client.stdin.take().unwrap().write_all(format!("{command}\nquit\n").as_bytes()).unwrap();
+        String::from_utf8_lossy(&client.wait_with_output().unwrap().stderr).into_owned()
+    }
+
     /// The answers to these commands on an empty tree, a line for each.
     pub fn answers(&self, commands: &[String]) -> Vec<String> {
         let mut client = Command::new(PYTHON)

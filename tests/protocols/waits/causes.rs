@@ -46,11 +46,20 @@ fn check(scenario: &str, opening: &str, remedies: &[&str]) -> String {
 }
 
 #[test]
+fn a_remedy_turns_all_options_of_its_dial() {
+    let scenario = "cluster zab 5; run 1s; set sync-limit 20ms; set init-limit 40ms; run 3s";
+    let remedy = why(scenario, Subject::Cluster).remedies.remove(0);
+    let lines = Vec::from_iter(remedy.statements.iter().map(ToString::to_string));
+    assert_eq!(remedy.label(), "Set Timeout to 200 ms");
+    assert_eq!(lines, ["set sync-limit 200ms", "set init-limit 400ms"]);
+}
+
+#[test]
 fn a_duel_is_named_with_its_rivals_and_its_missing_backoff() {
     for scenario in [DUEL, &DUEL.replace("set retry 2.5ms", "set retry 3ms; set nack off")] {
         let opening =
             "Dueling proposers: P1 and P2 keep preempting each other. The option backoff is off";
-        check(scenario, opening, &["Set backoff to on", "Stop P2"]);
+        check(scenario, opening, &["Set Backoff to on", "Stop P2"]);
     }
 
     let (mut session, mut watch) = (open_inline(DUEL), StallWatch::default());
@@ -80,11 +89,7 @@ fn endless_split_votes_are_named_at_any_point_of_a_term() {
     for rest in ["run 2s", "run 2001ms", "run 2100ms", "set pre-vote on; run 2s"] {
         let opening = "Split vote: A, B and C time out together, and each votes for itself. \
             Their election timeout is always 200 ms";
-        check(
-            &format!("{FIXED_TIMEOUT}; {rest}"),
-            opening,
-            &["Set election-timeout to 200ms..400ms"],
-        );
+        check(&format!("{FIXED_TIMEOUT}; {rest}"), opening, &["Set Timeout to 300–600 ms"]);
     }
 
     let failover = format!("{FIXED_TIMEOUT}; timeout A; run 1s; crash A; run 2s");
@@ -305,7 +310,7 @@ fn a_remedy_that_saves_the_write_comes_before_one_that_loses_it() {
         (
             format!("cluster raft {manual}; set loss 100%"),
             "The network loses 100%",
-            "Set loss to 0% and send a heartbeat from A",
+            "Set Loss to 0% and send a heartbeat from A",
         ),
         (
             format!("cluster multi-paxos {manual}; set loss A-B 100%; set loss A-C 100%"),

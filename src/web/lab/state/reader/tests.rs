@@ -208,6 +208,29 @@ fn the_invited_move_continues_the_story_and_another_one_is_a_what_if() {
 }
 
 #[test]
+fn the_invited_move_is_in_the_first_frame() {
+    let text = STORY.replace("isolate A", "invite\nisolate A");
+    let mut lab = opened(ScenarioText::Packed(text), Link::default());
+    send(&mut lab, Command::Stop(2));
+    send(&mut lab, UiAction::Statement("isolate A".to_string()));
+    assert!(lab.playback.is_replaying() && lab.run.shown.scene.cuts.len() == 4);
+}
+
+#[test]
+fn an_address_tells_two_stops_at_one_step_apart() {
+    let mut lab = story();
+    send(&mut lab, Command::Stop(3));
+    assert_eq!(moves::later_stop(&lab), None);
+    send(&mut lab, Command::Stop(4));
+    assert_eq!(moves::later_stop(&lab), Some(4));
+
+    let link = Link { step: Some(lab.run.step()), ..Link::default() };
+    let mut reloaded = opened(ScenarioText::Packed(STORY.to_string()), link);
+    moves::prefer_stop(&mut reloaded, quorarium_core::link::figure::RestingStop::Numbered(4));
+    assert_eq!(shown(&reloaded), shown(&lab));
+}
+
+#[test]
 fn a_touch_opens_a_bubble_in_a_story_and_the_inspector_in_its_lab() {
     let (mut lab, node) = (story(), Target::Node(1));
     send(&mut lab, UiAction::Press(node));

@@ -1,7 +1,7 @@
 //! A fault in the middle of a command. The console looks ahead to find the command's end, and playback looks ahead to pace
 //! itself, but nothing that they have seen may reach the run on the screen.
 
-use super::{assert_replays, enter, lab, shown};
+use super::{assert_replays, enter, lab, output, shown};
 use crate::web::action::UiAction;
 use crate::web::lab::state::LabState;
 use quorarium_core::link::ready::ReadyLab;
@@ -76,4 +76,17 @@ fn after_a_fault_at_any_step_of_a_command_the_console_and_the_picture_equal_a_re
             }
         }
     }
+}
+
+#[test]
+fn without_a_quorum_zkcli_fails_and_its_write_never_happens() {
+    let mut state = lab(ReadyLab::named("zookeeper-3").unwrap().scenario);
+    enter(&mut state, &["create /app v1", "crash A", "crash B", "sleep 2"]);
+    for line in ["set /app v9", "get /app"] {
+        let printed = output(&mut state, line);
+        assert_eq!(printed.last().unwrap(), "KeeperErrorCode = ConnectionLoss for /app");
+    }
+
+    enter(&mut state, &["restart A", "sleep 5"]);
+    assert_eq!(output(&mut state, "get /app").last().unwrap(), "v1");
 }
