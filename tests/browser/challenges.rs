@@ -55,3 +55,44 @@ fn the_last_challenge_is_solved_at_its_ending() {
         page.until("its mark", "document.querySelector('.ladder a[href$=\"/6\"] .solved')").await
     });
 }
+
+#[test]
+fn show_me_earns_no_mark() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
+        page.open("#/learn/raft-challenges/4").await?;
+        page.press(".show-me").await?;
+        page.sees(".lead-on", "Next challenge").await?;
+
+        page.press(".crumb a").await?;
+        page.press(".top .challenges").await?;
+        page.until("the list", "document.querySelector('.ladder a')").await?;
+        assert_eq!(page.count(".ladder .solved").await?, 0);
+        Ok(())
+    });
+}
+
+#[test]
+fn a_challenge_offers_only_its_own_moves_and_values() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
+        page.open("#/learn/zab-challenges/3").await?;
+        page.press_node(0).await?;
+        page.press_labeled(".bubble button", "All variables").await?;
+        page.until("the inspector", "document.querySelector('.inspector')").await?;
+        assert_eq!(page.count("[data-do^='do wipe'], [data-do^='do byzantine']").await?, 0);
+        page.act("do wipe A").await?;
+        page.sees("#app", "That move is not part of this challenge.").await?;
+
+        page.open("#/learn/paxos-challenges/2").await?;
+        page.press_node(2).await?;
+        page.press_labeled(".bubble button", "Crash").await?;
+        assert_eq!(page.count(".go-back[aria-disabled]").await?, 0);
+        page.press_labeled(".acts-now button", "Propose").await?;
+        page.sees(".sheet select[name=value]", "Ben").await?;
+        page.press(".sheet [type=submit]").await?;
+        page.sees(".lead-on", "Next challenge").await
+    });
+}

@@ -40,6 +40,7 @@ const TEST_SCRIPTS: &[&str] = &[
     "tests/browser/overviews.js",
     "tests/browser/frame_defects.js",
     "tests/browser/random_play.js",
+    "tests/browser/translate.js",
 ];
 
 /// The folders whose scripts are nodes for `cluster custom` and `cluster custom-raft`, and the types of their API.
