@@ -191,3 +191,17 @@ fn a_very_long_run_survives_a_visit_to_another_page() {
     later.save_for_visit("lesson", "work", "text");
     assert!(later.of_visit("lab", "work").is_some() && later.of_visit("lab", "run").is_some());
 }
+
+#[test]
+fn the_work_in_parts_has_a_bound_of_its_own() {
+    let storage = Memory::default();
+    let at = |now| SavedWork { storage: &storage, tab: "one".to_string(), now };
+    let draft = at(0).save_draft("lab/raft", None, "cluster raft 3");
+    for part in 1..=300 {
+        at(part).save_for_part(&format!("/flp/{part}"), "index=1");
+    }
+
+    let kept = (1..=300).filter(|part| at(301).of_part(&format!("/flp/{part}")).is_some());
+    assert!(kept.eq(101..=300));
+    assert!(at(301).get(&draft).is_some());
+}

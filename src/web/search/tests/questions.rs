@@ -131,6 +131,33 @@ fn a_question_about_one_protocol_is_not_answered_for_another() {
 }
 
 #[test]
+fn zz_probe() {
+    let index = index("en");
+    for query in [
+        "why can't a raft leader commit an entry from an old term",
+        "what happens when two candidates get the same number of votes",
+        "why does pbft need 3f+1 replicas",
+        "why does a paxos proposer have to use someone else's value",
+        "when is it safe to tell the client the write succeeded",
+    ] {
+        println!("## {query}");
+        for found in index.search(query).iter().take(5) {
+            let list = passages::place(found.document)
+                .and_then(|(id, _)| {
+                    fs::read_to_string(format!("/tmp/dist0/learn/{id}/passages.txt")).ok()
+                })
+                .unwrap_or_default();
+            println!(
+                "{} | {} | {:?}",
+                found.document.address,
+                found.title,
+                index.passage(found, query, &list).map(|it| (it.id, it.text))
+            );
+        }
+    }
+}
+
+#[test]
 fn a_result_is_titled_with_its_closest_question() {
     let index = index("en");
     assert_eq!(index.search("strict serializability")[0].title, "What is strict serializability?");
