@@ -463,7 +463,8 @@
         this.#fragments.forEach(it => it.remove());
         this.#fragments = Array.from({ length: cues - 1 - cue }, () => Object.assign(document.createElement('span'), { className: 'fragment' }));
         this.#fragments.forEach(it => watch.observe(it, { attributeFilter: ['class'] }));
-        this.append(...this.#fragments);
+        // Outside a deck, the element's children may belong to a framework.
+        if (this.closest('.reveal')) this.append(...this.#fragments);
       } else if (this.shadowRoot.activeElement !== this.#frame) return;
 
       this.#cue = cue;
@@ -583,17 +584,22 @@
     }
   };
 
-  // VitePress and Docusaurus first compare the page with their own copy, and must not find a figure in it. They get this long.
-  const HYDRATION_MS = 3000;
+  // VitePress sets this variable in the page, or in a script that may run after this one.
+  const isVitePress = () => '__VP_HASH_MAP__' in window
+    || !!document.querySelector('[name=generator][content^=VitePress] ~ script[src*="/metadata."]');
 
-  /** @returns {boolean} */
+  /**
+   * Docusaurus and VitePress first compare the page with their own copy, and VitePress removes the end of a page that has
+   * extra nodes. So there is no deadline: if the framework never starts, the blocks stay text.
+   * @returns {boolean}
+   */
   const isHydrating = () => document.documentElement.dataset.hasHydrated === 'false'
-    || ('__VP_HASH_MAP__' in window && !document.getElementById('app')?.__vue_app__);
+    || (isVitePress() && !document.getElementById('app')?.__vue_app__);
 
   // Many sites replace their content without loading a new page.
   const watchBlocks = () => {
     if (!document.querySelector('script[src*="embed.js?blocks"], script[src*="embed.js"][data-blocks]') && stillsSetting() === null) return;
-    if (isHydrating() && performance.now() < HYDRATION_MS) return setTimeout(watchBlocks, 20);
+    if (isHydrating()) return setTimeout(watchBlocks, 20);
     showBlocks();
     new MutationObserver(showBlocks).observe(document, { childList: true, subtree: true, characterData: true });
   };

@@ -135,3 +135,49 @@ fn the_element_applies_the_option_lines_of_its_text_to_the_still_and_the_figure(
         page.until("the figure", &format!("{address}?.includes('stop=last&controls=full')")).await
     });
 }
+
+#[test]
+fn a_page_is_unchanged_until_its_framework_has_hydrated_it() {
+    let mounted = "app.__vue_app__ = {}";
+    let frameworks = [
+        ("<script>__VP_HASH_MAP__ = {}</script>", mounted),
+        (
+            "<meta name=generator content='VitePress v1'><script type=text/plain src=/metadata.0.js></script>",
+            mounted,
+        ),
+        (
+            "<script>document.documentElement.dataset.hasHydrated = false</script>",
+            "document.documentElement.dataset.hasHydrated = true",
+        ),
+    ];
+    // Every short timer fires at once, and puts the page's clock forward by a minute.
+    let clock = "<script>const later = setTimeout, rendered = app.innerHTML;
+        window.minutes = 0;
+        window.isUnchanged = () => app.innerHTML === rendered;
+        window.setTimeout = (call, delay) => delay > 1000 ? later(call, delay) : later(() => { minutes++; call() });
+        performance.now = () => minutes * 60000</script>";
+    let block = format!("<div id=app><pre class=quorarium>{STORY}</pre></div>");
+
+    for (index, (marker, hydrate)) in frameworks.into_iter().enumerate() {
+        let body = format!("{marker}{block}{clock}");
+        on_page(&format!("hydration-{index}"), [&block, &body], async |page| {
+            page.until("a long wait", "minutes > 10 || !isUnchanged()").await?;
+            assert!(page.is_true("isUnchanged()").await?, "{marker}");
+
+            page.evaluate(hydrate).await?;
+            page.until("the still", &inside(0, "svg")).await
+        });
+    }
+}
+
+#[test]
+fn a_slide_outside_a_deck_gets_no_children() {
+    let element =
+        "<quorarium-stage layout=slide height=660 scenario=raft/figure-8></quorarium-stage>";
+    on_page("no-deck", ["", element], async |page| {
+        let stage = "document.querySelector('quorarium-stage')";
+        page.evaluate(&format!("return {stage}.cue(1)")).await?;
+        assert!(page.is_true(&format!("!{stage}.firstChild")).await?);
+        Ok(())
+    });
+}
