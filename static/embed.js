@@ -120,6 +120,7 @@
     }
     figure.dark button { background: #f0f3f8; color: #0e1320 }
     figure[aria-busy] { cursor: progress }
+    .lost figure { cursor: auto }
     @media print {
       figure { padding: 0 }
       svg { height: auto; max-height: 80vh }
@@ -178,7 +179,7 @@
     #isReady;
     /** @type {Still & { figure: HTMLElement } | undefined} What the reader sees until they click. It keeps its room afterward. */
     #still;
-    // The error of an embed that waits for its reader to press Retry.
+    // The error of an embed that cannot run, or that waits for its reader to press Retry.
     #problem;
     #timer;
     // The scenario in the element, if no attribute names one.
@@ -286,7 +287,7 @@
       // The figure may have changed meanwhile, or a method may have opened it.
       if (frame !== this.#frame) return;
       this.#box.classList.remove('asking');
-      if (frame.src) return;
+      if (frame.src || this.#problem) return;
       if (still) keepingTarget(() => this.#showStill(still));
       else Stage.#near.observe(this);
     }
@@ -353,7 +354,13 @@
     // The first request is made here.
     #open() {
       Stage.#near.unobserve(this);
-      if (this.#frame?.src !== '') return;
+      if (this.#frame?.src !== '' || this.#problem) return;
+      // Only the single-file version runs from disk.
+      if (this.#home.protocol === 'file:' && !/\.html?$/.test(this.#home.pathname.replace(/\/index\.html$/, ''))) {
+        this.#problem = "Couldn't load this embed, because it was opened from disk. Serve the site instead: "
+          + 'run "python3 -m http.server" in its folder, and open the address that it prints.';
+        return this.#giveUp(this.#problem, this.#problem);
+      }
       this.#theme = this.#wanted();
       let what = this.#text ? 'text' : this.scenario || `learn/${this.lesson}`;
       const { stop, view, controls, faults, panels, layout } = this;
@@ -366,22 +373,29 @@
       const lang = option(this, 'lang');
       this.#frame.src = `${this.#home}${lang ? `?lang=${encodeURIComponent(lang)}` : ''}#/embed/${what}`;
       this.#timer = setTimeout(() => {
-        const message = `The embed at ${this.#home} did not respond within ${PATIENCE} s.`;
-        const says = document.createElement('p');
         const retry = document.createElement('button');
         retry.textContent = 'Retry';
         retry.onclick = () => {
           this.#load();
           this.#open();
         };
-        says.setAttribute('role', 'alert');
-        says.append("Couldn't load this embed. ", retry);
-        this.#box.append(says);
-        this.#box.classList.add('lost');
-        if (this.#still) this.#still.figure.lastChild.hidden = true;
-        this.#fail(message);
-        this.#emit({ type: 'error', message });
+        this.#giveUp(`The embed at ${this.#home} did not respond within ${PATIENCE} s.`, "Couldn't load this embed. ", retry);
       }, PATIENCE * 1000);
+    }
+
+    /**
+     * @param {string} message The error that the page's scripts receive.
+     * @param {...(string | Node)} shown What the reader sees below the fallback or the still.
+     */
+    #giveUp(message, ...shown) {
+      const says = document.createElement('p');
+      says.setAttribute('role', 'alert');
+      says.append(...shown);
+      this.#box.append(says);
+      this.#box.classList.add('lost');
+      if (this.#still) this.#still.figure.lastChild.hidden = true;
+      this.#fail(message);
+      this.#emit({ type: 'error', message });
     }
 
     // Rejects the calls. A change of the step or the theme has no id, and still waits for the embed.
@@ -422,9 +436,9 @@
     #call(type, more) {
       return new Promise((resolve, reject) => {
         if (!this.#frame) throw Error(`<${NAME}> is not in the document or is missing a required attribute.`);
+        this.#open();
         if (this.#problem) throw Error(this.#problem);
         const id = ++count;
-        this.#open();
         this.#send({ ...more, type, id });
         this.#calls.set(id, { resolve, reject });
       });

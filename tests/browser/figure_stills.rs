@@ -171,6 +171,25 @@ fn a_page_is_unchanged_until_its_framework_has_hydrated_it() {
 }
 
 #[test]
+fn a_site_that_is_opened_from_disk_says_how_to_serve_it() {
+    let block = format!("<pre class=quorarium>{STORY}</pre>");
+    // No timer fires, so the message cannot be the result of a timeout.
+    let body = format!("{block}<script>window.setTimeout = () => 0</script>");
+    on_page("disk", [&block, &body], async |page| {
+        page.goto(format!("file://{}", SITE.join("disk.html").display())).await?;
+        let advice = format!("{}?.textContent.includes('http.server')", inside(0, "[role=alert]"));
+        page.until("the advice", &advice).await?;
+        let offers_nothing = format!("!{} && !{}.src", inside(0, "button"), inside(0, "iframe"));
+        assert!(page.is_true(&offers_nothing).await?);
+
+        let call =
+            "document.querySelector('quorarium-stage').next().catch(it => window.why = it.message)";
+        page.evaluate(call).await?;
+        page.until("the call's error", "window.why?.includes('from disk')").await
+    });
+}
+
+#[test]
 fn a_slide_outside_a_deck_gets_no_children() {
     let element =
         "<quorarium-stage layout=slide height=660 scenario=raft/figure-8></quorarium-stage>";
