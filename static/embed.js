@@ -10,7 +10,7 @@
   const script = document.currentScript?.src ? document.currentScript : document.querySelector('script[src*="embed.js"]');
   const HOME = script ? new URL("./", script.src) : 'none:';
   const PLAIN = ['scenario', 'lesson', 'stop', 'theme', 'base', 'height', 'label', 'view', 'controls', 'faults', 'panels', 'layout', 'loading'];
-  // Seconds until an embed that does not answer is said to be missing.
+  // Seconds until an embed or a still that does not answer counts as missing.
   const PATIENCE = 30;
 
   /**
@@ -93,7 +93,7 @@
   // A sheet, since a strict policy of the host refuses style attributes. The fallback and the frame share a cell. The
   // outline is never drawn: its colour is that of the host's text, in red, green and blue however the host wrote it.
   // A fallback wraps whatever the host's styles say, because a long line would widen the whole page on a phone. A still
-  // downloads no font, so whichever one it gets is scaled to about the width of Inter.
+  // downloads no font, so whichever one it gets is scaled to about the width of Inter. The fallback appears only if the still is late.
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(`
     :host { display: block; margin-block: 1em }
@@ -105,7 +105,9 @@
     ::slotted(*) { max-width: 100% }
     iframe { visibility: hidden }
     .live iframe { visibility: visible }
-    :is(.asking, .pictured) slot, .live figure { visibility: hidden }
+    .pictured slot, .live figure { visibility: hidden }
+    .asking slot { animation: unseen 2s }
+    @keyframes unseen { from, to { visibility: hidden } }
     .pictured slot, .live figure button { display: none }
     .pictured iframe { height: 0; min-height: 100% }
     figure {
@@ -304,7 +306,7 @@
       if (folder === null || !text) return;
       const name = stillName(this, text);
       const address = folder.includes('/') ? `${folder.replace(/\/$/, '')}/${name}` : new URL(`stills/${name}`, this.#home);
-      return fetch(address, { cache: 'no-cache' });
+      return fetch(address, { cache: 'no-cache', signal: AbortSignal.timeout(PATIENCE * 1000) });
     }
 
     /** @param {Still} still */

@@ -200,3 +200,23 @@ fn a_slide_outside_a_deck_gets_no_children() {
         Ok(())
     });
 }
+
+#[test]
+fn a_still_that_never_arrives_is_replaced_by_the_text_and_then_by_the_figure() {
+    // The request hangs until the test ends its time limit.
+    let body = format!(
+        "<pre class=quorarium>{STORY}</pre><script>
+        AbortSignal.timeout = () => (window.limit = new AbortController()).signal;
+        window.fetch = (_, options) => new Promise((_, reject) => options.signal.onabort = reject)</script>"
+    );
+    on_page("hanging", ["", &body], async |page| {
+        page.until("the request", "window.limit").await?;
+        let slot = inside(0, ".asking slot");
+        page.evaluate(&format!("{slot}.getAnimations().forEach(it => it.finish())")).await?;
+        let text = "document.querySelector('quorarium-stage pre')";
+        assert!(page.is_true(&format!("getComputedStyle({text}).visibility === 'visible'")).await?);
+
+        page.evaluate("limit.abort()").await?;
+        page.until("the live figure", &inside(0, ".live")).await
+    });
+}
