@@ -40,6 +40,12 @@
   const writtenOptions = new WeakMap();
 
   /**
+   * A copy of the code of each figure's block. The site may decorate the fallback, and Trusted Types forbid filling a script.
+   * @type {WeakMap<Element, Element>}
+   */
+  const blockCode = new WeakMap();
+
+  /**
    * The value of an attribute, or else of the same option in the element's text.
    * @param {Element} stage
    * @param {string} name
@@ -72,13 +78,30 @@
    * @property {CSSStyleSheet} dark The colors of the dark theme.
    */
 
+  let policy;
+
+  /**
+   * Lets the parser read a picture on a site that requires Trusted Types.
+   * @param {string} text
+   */
+  const trusted = text => {
+    try {
+      policy ??= trustedTypes.createPolicy('quorarium', { createHTML: html => html });
+      return policy.createHTML(text);
+    } catch {
+      // The browser has no Trusted Types, or the site does not allow this policy.
+      return text;
+    }
+  };
+
   /**
    * Reads a packed still, and fails if it is none.
    * @param {Response | Promise<Response>} response
    * @returns {Promise<Still>}
    */
   const readStill = async response => {
-    const json = (await response).body.pipeThrough(new DecompressionStream('deflate-raw'));
+    const { body, url } = await response;
+    const json = body.pipeThrough(new DecompressionStream('deflate-raw'));
     const { still, caption, step, pictures } = await new Response(json).json();
     if (still !== 1) throw Error('This still has an unknown version.');
 
@@ -86,7 +109,9 @@
     const STYLE = /<style>(?:@media[^{]*\{(.*?)\})?<\/style>/s;
     const dark = new CSSStyleSheet();
     dark.replaceSync(`@media screen {${pictures.map(text => text.match(STYLE)?.[1] ?? '').join('')}}`);
-    const parsed = pictures.map(text => new DOMParser().parseFromString(text.replace(STYLE, ''), 'image/svg+xml').documentElement);
+    // Only a file is trusted, because whoever can write markup into the page can also write `data-still`.
+    const parse = text => new DOMParser().parseFromString(url ? trusted(text) : text, 'image/svg+xml').documentElement;
+    const parsed = pictures.map(text => parse(text.replace(STYLE, '')));
     return { caption, step, pictures: parsed, dark };
   };
 
@@ -212,7 +237,7 @@
 
     #written() {
       // The instant navigation of MkDocs Material recreates a script without its type.
-      const child = this.querySelector('script[type="text/plain"], script:not([type], [src])') ?? this.querySelector('pre');
+      const child = blockCode.get(this) ?? this.querySelector('script[type="text/plain"], script:not([type], [src])') ?? this.querySelector('pre');
       if (child && !this.scenario && !this.lesson) return unindented(child.textContent);
     }
 
@@ -586,12 +611,10 @@
       code.querySelectorAll('.linenos, button').forEach(it => it.remove());
       code.querySelectorAll('br').forEach(it => it.replaceWith('\n'));
       const { textContent } = code;
-      if (stage.firstChild?.textContent === textContent) continue;
+      if (blockCode.get(stage)?.textContent === textContent) continue;
 
-      stage.replaceChildren(
-        Object.assign(document.createElement('script'), { type: 'text/plain', textContent }),
-        Object.assign(document.createElement('pre'), { textContent }),
-      );
+      blockCode.set(stage, code);
+      stage.replaceChildren(Object.assign(document.createElement('pre'), { textContent }));
       setOptions(stage, textContent, !!block.closest('.reveal'));
       keepingTarget(() => {
         block.style.display = 'none';

@@ -220,3 +220,18 @@ fn a_still_that_never_arrives_is_replaced_by_the_text_and_then_by_the_figure() {
         page.until("the live figure", &inside(0, ".live")).await
     });
 }
+
+#[test]
+fn a_block_gets_its_still_and_its_figure_under_trusted_types() {
+    let block = format!("<pre class=quorarium>{STORY}</pre>");
+    let policy = "<script>document.head.append(Object.assign(document.createElement('meta'), {
+        httpEquiv: 'Content-Security-Policy',
+        content: `require-trusted-types-for 'script'; trusted-types quorarium`,
+    }))</script>";
+    on_page("trusted-types", [&block, &format!("{policy}{block}")], async |page| {
+        page.until("the still", &inside(0, "svg")).await?;
+        page.evaluate(&format!("{}.click()", inside(0, "button"))).await?;
+        page.until("the live figure", &inside(0, ".live")).await?;
+        page.assert_no_console_errors().await
+    });
+}
