@@ -149,9 +149,8 @@
     figure[aria-busy] { cursor: progress }
     .lost figure { cursor: auto }
     @media print {
-      figure { padding: 0 }
       svg { height: auto; max-height: 80vh }
-      :not(.live) > figure { height: auto !important }
+      :not(.live) > figure { height: auto !important; padding: 0 }
       figure button, .live.still figure { display: none }
       .still slot { visibility: visible }
     }

@@ -3,6 +3,7 @@
 use std::fs;
 
 use base64::prelude::*;
+use serde_json::json;
 use thirtyfour::prelude::*;
 
 use crate::embed_folder::SITE;
@@ -83,6 +84,24 @@ fn a_still_is_light_follows_the_theme_and_comes_alive_in_its_place() {
         page.evaluate("document.querySelectorAll('quorarium-stage')[1].state()").await?;
         page.until("the figure that was asked", &inside(1, ".live")).await?;
         page.assert_no_console_errors().await
+    });
+}
+
+#[test]
+fn a_live_figure_has_the_room_of_its_still_on_paper_besides_its_bar() {
+    let block = format!("<div style='width: 600px'><pre class=quorarium>{STORY}</pre></div>");
+    on_page("paper", [&block, &block], async |page| {
+        page.until("the still", &inside(0, "svg")).await?;
+        page.evaluate(&format!("{}.click()", inside(0, "button"))).await?;
+        page.until("the live figure", &inside(0, ".live")).await?;
+
+        page.devtools("Emulation.setEmulatedMedia", json!({ "media": "print" })).await?;
+        let (still, frame) = (inside(0, "svg"), inside(0, "iframe"));
+        let bar = format!("{frame}.contentDocument.querySelector('.bar')");
+        page.until("the bar", &bar).await?;
+        let room = format!("{frame}.clientHeight - {bar}.offsetHeight");
+        assert!(page.is_true(&format!("{room} >= {still}.clientHeight")).await?);
+        page.devtools("Emulation.setEmulatedMedia", json!({ "media": "" })).await
     });
 }
 
