@@ -73,13 +73,27 @@ pub fn run(state: &mut LabState, task: Task) -> Option<Next> {
         Task::Came(link, problems, text) => {
             return open(
                 state,
-                Ready { link: Some(link), problems, text, stop: None, what_if: None },
+                Ready {
+                    link: Some(link),
+                    problems,
+                    text,
+                    stop: None,
+                    what_if: None,
+                    is_in_lab: false,
+                },
             );
         }
         Task::Read(text) => {
             return open(
                 state,
-                Ready { link: None, problems: Vec::new(), text, stop: None, what_if: None },
+                Ready {
+                    link: None,
+                    problems: Vec::new(),
+                    text,
+                    stop: None,
+                    what_if: None,
+                    is_in_lab: false,
+                },
             );
         }
         Task::MomentChanged => {
