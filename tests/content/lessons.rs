@@ -20,6 +20,7 @@ pub mod reader;
 mod reading;
 mod released_work;
 mod resuming;
+mod routes;
 mod setbacks;
 mod solutions;
 mod standard;
