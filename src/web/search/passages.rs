@@ -9,8 +9,11 @@ const FORMAT: &str = "quorarium passages 1";
 /// How much a word of the result's title counts, compared with one that the reader typed.
 const TITLE: f32 = 0.6;
 
-/// How much a line of the summary counts. It is a complete answer, but has no picture.
-const SUMMARY: f32 = 0.85;
+/// How much a line of the summary counts. It is a complete answer, but may be the answer to another part's question.
+const SUMMARY: f32 = 0.4;
+
+/// How much a part's last matching passage counts if the reader asks what happens. The earlier ones only lead up to that.
+const OUTCOME: f32 = 2.0;
 
 /// How much a passage counts that only sets the scene. It has the words of a question, but not the answer.
 const SETUP: f32 = 0.5;
@@ -100,6 +103,13 @@ pub(super) fn best<'a>(
         if setups.contains(&previous.id) {
             scores[next] += INHERITED * scores[next - 1];
         }
+    }
+
+    if ["what happens", "what if"].iter().any(|start| query.to_lowercase().starts_with(start))
+        && let Some(last) =
+            (0..scores.len()).rfind(|at| candidates[*at].0.part == part && scores[*at] > 0.0)
+    {
+        scores[last] *= OUTCOME;
     }
 
     let scored = candidates.into_iter().zip(scores).map(|((passage, words, weight), score)| {

@@ -25,6 +25,8 @@ const RARE_TERMS: &[Case] = &[
     ("proof of Leader Completeness", "#/learn/raft-figure-8/6", 1),
     ("Does ZAB always make progress?", "#zab-does-zab-always-make-progress", 1),
     ("Must a quorum be a majority in Raft?", "#raft-must-a-quorum-be-a-majority", 1),
+    ("why does a paxos proposer have to use someone else's value", "paxos-keep-the-value", 2),
+    ("when is it safe to tell the client the write succeeded", "raft-replication/3", 1),
     ("raft.doubt-refusal", "#raft.doubt-refusal", 1),
     (
         "raft: a follower has lost contact with the leader, but not with the other nodes",
@@ -131,30 +133,44 @@ fn a_question_about_one_protocol_is_not_answered_for_another() {
 }
 
 #[test]
-fn zz_probe() {
-    let index = index("en");
-    for query in [
-        "why can't a raft leader commit an entry from an old term",
-        "what happens when two candidates get the same number of votes",
-        "why does pbft need 3f+1 replicas",
-        "why does a paxos proposer have to use someone else's value",
-        "when is it safe to tell the client the write succeeded",
+fn a_result_quotes_what_its_own_part_concludes() {
+    for (file, part, query, words) in [
+        ("figure-8", "4", "why can't a raft leader commit an entry from an old term", "commit"),
+        (
+            "split-vote",
+            "1",
+            "what happens when two candidates get the same number of votes",
+            "split vote",
+        ),
+        (
+            "byzantine-quorums",
+            "3",
+            "why does pbft need 3f+1 replicas",
+            "quorums can also be too large",
+        ),
     ] {
-        println!("## {query}");
-        for found in index.search(query).iter().take(5) {
-            let list = passages::place(found.document)
-                .and_then(|(id, _)| {
-                    fs::read_to_string(format!("/tmp/dist0/learn/{id}/passages.txt")).ok()
-                })
-                .unwrap_or_default();
-            println!(
-                "{} | {} | {:?}",
-                found.document.address,
-                found.title,
-                index.passage(found, query, &list).map(|it| (it.id, it.text))
-            );
-        }
+        let chapters = fs::read_dir("lessons").unwrap().flatten();
+        let mut files =
+            chapters.flat_map(|chapter| fs::read_dir(chapter.path())).flatten().flatten();
+        let file = files.find(|own| own.path().to_string_lossy().ends_with(&format!("{file}.md")));
+        let source = compile::read(&fs::read_to_string(file.unwrap().path()).unwrap()).unwrap();
+        let list = passages_of(&source);
+
+        let index = index("en");
+        let address = format!("#/learn/{}/{part}", source.lesson.id);
+        let found = index.search(query).into_iter().find(|found| found.document.address == address);
+        let passage = index.passage(&found.expect(query), query, &list).unwrap();
+        assert!(
+            passage.id.starts_with("text-") && passage.text.contains(words),
+            "{}",
+            passage.text
+        );
     }
+}
+
+fn passages_of(source: &compile::Source) -> String {
+    let files = static_pages::lesson(source, &[]).unwrap();
+    files.into_iter().find(|(name, _)| name.ends_with("passages.txt")).unwrap().1
 }
 
 #[test]
@@ -251,8 +267,7 @@ fn a_distinctive_piece_or_the_name_of_a_test_is_enough_but_a_topic_comes_first()
 #[test]
 fn a_result_quotes_the_conclusion_rather_than_the_setup_that_shares_its_words() {
     let source = compile::read(include_str!("../../../../tests/data/lessons/conclusion.md"));
-    let files = static_pages::lesson(&source.unwrap(), &[]).unwrap();
-    let (_, list) = files.iter().find(|(name, _)| name.ends_with("passages.txt")).unwrap();
+    let list = &passages_of(&source.unwrap());
 
     let query = "Does the node with the longest log win the election?";
     let quoted = |list| passages::best(list, "1", [query, ""], &Analyzer::new("en")).unwrap().text;
