@@ -180,7 +180,7 @@ rules! {
     FAIL_UNSENT = "fail-unsent", "ZooKeeper, ClientCnxn.java", Switch::Fixed,
         "If a client cannot connect to any server, each request that it has not sent fails with ConnectionLoss.",
         ["for each queued request: ConnectionLoss"],
-        why "No server has accepted a connection from {me}, so its request \"{request}\" fails without being sent.";
+        why "No server has accepted a connection from {me}, so its request \"{request}\" fails before it has left the client.";
 
     RECONNECT = "reconnect", "ZooKeeper, ClientCnxn.java", Switch::Fixed,
         "When a client is disconnected, it tries to resume its session on the next server in its list.",
