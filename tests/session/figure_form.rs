@@ -102,22 +102,25 @@ fn every_protocol_starts_ready_at_every_size_and_records_a_crash_and_a_restart()
 fn a_caption_after_a_change_is_in_doubt_until_the_author_looks_at_it() {
     let doubted = |form: &PictureForm| Vec::from_iter((0..5).filter(|at| form.is_in_doubt(*at)));
     let mut form = failover();
-    form.enter(Field::Action(Some(2)), "crash B");
+    form.enter(Field::Action(Some(2)), "request y=1");
     assert_eq!(doubted(&form), [4]);
-    form.enter(Field::Caption(4), "The next write waits.");
+    form.enter(Field::Caption(4), "A third write commits.");
     assert_eq!(doubted(&form), [0; 0]);
 
     form.enter(Field::Removal(3), "");
     assert_eq!(doubted(&form), [3]);
     form.enter(Field::Confirmation(3), "");
-    assert_eq!((doubted(&form).len(), form.captions()[3]), (0, "The next write waits."));
+    assert_eq!((doubted(&form).len(), form.captions()[3]), (0, "A third write commits."));
 }
 
 #[test]
 fn the_title_has_a_field() {
     let mut form = failover();
-    assert_eq!(form.title, "Failover");
     form.enter(Field::Title, "Zürich fails");
+    assert_eq!(
+        PictureForm::read(&form.write(), &open(&form.write())).unwrap().title,
+        "Zürich fails"
+    );
     assert!(
         form.write().starts_with("title Zürich fails\ncluster") && form.has_run_of(&failover())
     );
@@ -132,7 +135,11 @@ fn an_action_follows_the_stop_that_is_shown_unless_a_later_one_would_fail() {
     let before = form.write();
     form.enter(Field::Action(Some(0)), "crash B");
     assert_eq!(form.write(), before);
-    assert!(form.rejected[0].reason.contains("never get to the stop \"The other nodes elect"));
+    assert!(
+        form.rejected[0]
+            .reason
+            .contains(&format!("never get to the stop \"{}", form.captions()[2]))
+    );
 
     form.enter(Field::Removal(1), "");
     assert_eq!((form.write(), &form.rejected[..]), (failover().write(), &[][..]));

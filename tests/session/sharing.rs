@@ -79,7 +79,11 @@ fn a_link_whose_run_has_changed_opens_at_the_nearest_step_and_says_so() {
     };
     let differs = "The state at this step differs from the one that was shared.";
     let changed = "The scenario or the simulator has changed since the link was created.";
-    assert_eq!(opened("step 12", "k=9&f=0000000000000001"), (9, format!("{differs} {changed}")));
+    let (step, notice) = opened("step 12", "k=9&f=0000000000000001");
+    assert!(
+        step == 9 && notice.starts_with(&format!("{differs} {changed} Older links")),
+        "{notice}"
+    );
     assert_eq!(
         opened("step 12", "k=20&f=0000000000000001"),
         (12, "This run has no step 20. Showing its last step (12) instead.".to_string())

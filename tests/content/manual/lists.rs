@@ -81,7 +81,7 @@ fn the_labs_and_the_parameters_of_their_links_are_listed() {
     let parameters = parser.split('"').filter(is_known).chain(QUESTION_PARAMETERS);
     assert_eq!(
         first_column(LAB, "### Links"),
-        names(parameters.chain(["story", "picture", "what-if"]))
+        names(parameters.chain(["story", "picture", "what-if", "stop", "lab"]))
     );
 }
 

@@ -66,7 +66,8 @@ fn violations_that_are_not_named_are_counted() {
     assert_eq!(label(1, 0), "Election Safety violated");
     assert_eq!(label(2, 80), "Election Safety, Log Matching violated");
     assert_eq!(label(3, 80), "Election Safety and 2 more are violated");
-    assert_eq!(label(2, 30), "2 invariants violated");
+    assert_eq!(label(2, 30), "Election Safety violated (+1)");
+    assert_eq!(label(2, 25), "2 invariants violated");
 }
 
 #[test]
@@ -78,8 +79,11 @@ fn a_split_brain_has_one_line_that_accounts_for_every_violation() {
     let broken = session.scene().broken.len();
     assert!(broken > 2, "{broken}");
 
-    let counts =
-        [format!("and {} more are violated", broken - 1), format!("{broken} invariants violated")];
+    let counts = [
+        format!("and {} more are violated", broken - 1),
+        format!("(+{})", broken - 1),
+        format!("{broken} invariants violated"),
+    ];
     for frame in FRAMES {
         let mut lines = texts(&player, &session, frame);
         lines.retain(|text| text.contains("violated"));

@@ -55,7 +55,7 @@ fn a_node_is_removed_only_if_no_working_majority_counts_it() {
 fn agreement_is_named_before_the_invariants_that_led_to_its_violation() {
     let shown = texts(
         "cluster paxos proposers=2 acceptors=3; picture plain; propose P1 tea; settle; \
-         crash A1 A2; wipe A1 A2; restart A1 A2; crash A3; propose P2 coffee; settle",
+         wipe A1 A2; crash A3; propose P2 coffee; settle",
     );
     assert!(shown.iter().any(|text| text.starts_with("Agreement")), "{shown:?}");
 }

@@ -179,7 +179,7 @@ fn a_failed_machine_loses_its_pod_which_is_then_replaced() {
 
     let later = open(&format!("{machines}\nrun until running[web] = 3 within 100s"));
     assert_eq!(said(&later, "n1"), "n1 | web | web | web");
-    assert!(alternative(&later).contains("web on n2 (out of date)"), "{}", alternative(&later));
+    assert!(alternative(&later).contains("web on n2: terminating"), "{}", alternative(&later));
 
     let stalled = open(&format!("{machines}\ncrash B\ncrash C"));
     let lacks_quorum =
@@ -206,7 +206,7 @@ fn what_does_not_fit_is_counted() {
             let folded: usize = folded.trim_end_matches(" more").parse().unwrap();
             folded + texts.iter().filter(|text| is_item(text)).count()
         };
-        assert_eq!(total(&pods, "desired", |text| text == "n1" || text == "n2"), 20);
+        assert_eq!(total(&pods, "desired", |text| ["n1", "n2", "pending"].contains(&text)), 20);
         assert_eq!(total(&pods, &key(&pods, "n1"), |text| text == "web"), 10);
         assert_eq!(total(&keys, "copy-0", |text| text.starts_with("/k")), 12);
         assert!(words(&keys, width, "copy-0").contains(&"/k12".to_string()));

@@ -72,7 +72,7 @@ fn a_timeout_is_not_blamed_for_messages_that_never_arrive() {
     check(
         "cluster zab 3; set loss 60%; run 5s",
         "The network loses 60% of the messages.",
-        &["Set loss"],
+        &["Set Loss"],
     );
     check("cluster raft 3; network manual; run 1s", "Delivery is manual", &["Deliver"]);
 }
@@ -89,11 +89,11 @@ fn endless_split_votes_are_named_at_any_point_of_a_term() {
     for rest in ["run 2s", "run 2001ms", "run 2100ms", "set pre-vote on; run 2s"] {
         let opening = "Split vote: A, B and C time out together, and each votes for itself. \
             Their election timeout is always 200 ms";
-        check(&format!("{FIXED_TIMEOUT}; {rest}"), opening, &["Set Timeout to 300–600 ms"]);
+        check(&format!("{FIXED_TIMEOUT}; {rest}"), opening, &["Set Timeout to 200ms–400ms"]);
     }
 
     let failover = format!("{FIXED_TIMEOUT}; timeout A; run 1s; crash A; run 2s");
-    check(&failover, "Split vote: B and C time out together", &["Set election-timeout"]);
+    check(&failover, "Split vote: B and C time out together", &["Set Timeout"]);
 }
 
 #[test]
@@ -286,7 +286,7 @@ fn lost_messages_are_not_a_split_vote() {
     let lossy = "cluster raft 5; seed 7; run until leader != none; set loss 90%; run 2s";
     for (scenario, share) in [("cluster raft 3; set loss 100%; run 3s", 100), (lossy, 90)] {
         let text =
-            check(scenario, &format!("The network loses {share}% of the messages."), &["Set loss"]);
+            check(scenario, &format!("The network loses {share}% of the messages."), &["Set Loss"]);
         assert!(!text.contains("Split vote"), "{text}");
     }
 }

@@ -31,7 +31,7 @@ const STUCK: [(&str, &str, &str); 28] = [
     ("cluster etcd 3; run 1s; recipe c1 lock /m; run 100ms; recipe c2 lock /m", "c1 holds the lock", "Release c1's lock"),
     ("cluster zookeeper 3; run 1s; recipe c1 lock /m; run 100ms; recipe c2 lock /m", "c1 holds the lock", "Release c1's lock"),
     ("cluster raft 5; set commit-quorum 5; timeout B; run 20ms; crash A; request x=1", "commit-quorum is set to 5, so a majority is not enough.", "Restart A"),
-    ("cluster raft 5; set latency 400ms", "times out after 150 ms to 300 ms, and starts over before its replies arrive.", "Set latency"),
+    ("cluster raft 5; set latency 400ms", "times out after 150 ms to 300 ms, and starts over before its replies arrive.", "Set Delay to 1 ms"),
     ("cluster raft 3; timers manual; timeout A; settle; request x=1; drop all", "A sends no heartbeat and resends nothing.", "Send a heartbeat from A"),
     ("cluster raft 3; timeout A; run 20ms; set disk B 20s; set disk C 20s; request x=1", "B's disk is slow: an fsync takes 20 s.", "Finish B's fsync"),
     ("cluster raft 3; timeout A; run 20ms; crash C; transfer to C; request x=1", "A is transferring leadership to C.", "Retry c1's request"),

@@ -171,8 +171,9 @@ pub fn violations_label(titles: &[&str], fits: &dyn Fn(&str) -> bool) -> Option<
     }
 
     let folded = tr!("{invariant} and {count} more are violated", invariant, count = others.len());
-    let shorter =
-        [folded, tr!("{invariant} violated", invariant)].into_iter().find(|words| fits(words));
+    let shorter = [folded, tr!("{invariant} violated (+{count})", invariant, count = others.len())]
+        .into_iter()
+        .find(|words| fits(words));
     shorter.or_else(|| Some(tr!("{many} invariants violated", many = titles.len())))
 }
 

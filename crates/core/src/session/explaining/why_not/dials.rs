@@ -23,10 +23,15 @@ fn position(world: &World, action: &Action) -> Option<(&'static Dial, usize)> {
     Some((dial, marks.iter().position(|mark| option.parse(mark) == option.parse(value))?))
 }
 
-/// The name of that dial, and the label of that position.
-pub(super) fn words(world: &World, action: &Action) -> Option<(&'static str, &'static str)> {
-    let (dial, position) = position(world, action)?;
-    Some((lookup(dial.name), lookup(dial.positions[position].0)))
+/// The name of the dial that an action turns, and the label that the dial then shows.
+pub(super) fn words(world: &World, action: &Action) -> Option<(&'static str, String)> {
+    if let Some((dial, position)) = position(world, action) {
+        return Some((lookup(dial.name), lookup(dial.positions[position].0).to_string()));
+    }
+
+    let Action::Set { option, value } = action else { return None };
+    let dial = world.protocol().profile().dials.iter().find(|dial| dial.options == [option])?;
+    Some((lookup(dial.name), value.replace("..", "–")))
 }
 
 /// The first value on an option's dial that waits at least this long.

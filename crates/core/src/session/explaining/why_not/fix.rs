@@ -263,7 +263,7 @@ pub(super) fn label(world: &World, action: &Action) -> Option<String> {
             tr!("propose {value} at {node}", value, node = name(proposer))
         }
         Action::Set { option, value } => {
-            let (option, value) = dials::words(world, action).unwrap_or((option, value));
+            let (option, value) = dials::words(world, action).unwrap_or((option, value.clone()));
             tr!("set {option} to {value}", option, value)
         }
         Action::SetLocal(Local::Loss(from, to, _) | Local::Latency(from, to, _)) => {
