@@ -237,6 +237,14 @@ impl Studio {
         location::set_address(&self.spec.address(), false);
     }
 
+    /// Leaves the author's own figure in the browser's history, so that both Undo and Back return to it.
+    fn keep_earlier(&mut self) {
+        if self.spec.parameter("s").is_some() && !self.is_untouched {
+            self.earlier = Some(self.spec.address());
+            location::set_address(&self.spec.address(), true);
+        }
+    }
+
     /// The address of the current run in the story editor.
     fn editor(&self) -> String {
         let mut spec = self.spec.clone();

@@ -1,7 +1,6 @@
 //! Edits the author's own figure, whose text the embed's address then carries.
 
 use super::Studio;
-use crate::web::browser::location;
 use crate::web::player::address::packed;
 use crate::web::studio::content::section_of;
 use crate::web::studio::picture::{Entry, save_drafts};
@@ -37,14 +36,6 @@ impl Studio {
             self.spec.set_parameter(RestingStop::PARAMETER, None);
         }
         self.publish(form, Some((before, (field, text))));
-    }
-
-    /// Leaves the author's own figure in the browser's history, so that both Undo and Back return to it.
-    pub(super) fn keep_earlier(&mut self) {
-        if self.spec.parameter("s").is_some() && !self.is_untouched {
-            self.earlier = Some(self.spec.address());
-            location::set_address(&self.spec.address(), true);
-        }
     }
 
     /// Makes a form the figure. If it is too long for an address, the entry that `led_here` is rejected.

@@ -1,5 +1,6 @@
 //! The comment with which a saved file opens as its link would: `#: opens 1 k=299&picture=plain`.
 
+use super::ScenarioText;
 use crate::web::lab::state::{LabState, reader};
 use quorarium_core::link::{Link, Query};
 use quorarium_core::scenario::drawing::PictureChoice;
@@ -24,23 +25,41 @@ impl LabState {
             query => format!("{}\n{HEAD}{query}\n{section}", run.trim_end()),
         }
     }
-}
 
-/// A file's text without that comment, and what the comment asks for. It no longer counts once a line has been added below it.
-pub(super) fn split(text: &str) -> Option<(String, Link, Option<PictureChoice>)> {
-    let (run, section) = section::split(text);
-    let (run, last) = run.trim_end().rsplit_once('\n')?;
+    /// Takes that comment out of a file, and returns the rest with a link to where it was saved. The comment no longer counts
+    /// once a line has been added below it, and a link to a hosted file takes precedence.
+    pub(super) fn take_saved_view(
+        &mut self,
+        file: &ScenarioText,
+        link: &Link,
+    ) -> Option<(ScenarioText, Link)> {
+        let (run, section) = section::split(file.words());
+        let (run, last) = run.trim_end().rsplit_once('\n')?;
+        let mut query = Query::parse(last.strip_prefix(HEAD)?);
+        let file = match file {
+            ScenarioText::File(name, _) => {
+                ScenarioText::File(name.clone(), format!("{run}\n{section}"))
+            }
+            ScenarioText::Hosted(name, _) => {
+                ScenarioText::Hosted(name.clone(), format!("{run}\n{section}"))
+            }
+            _ => return None,
+        };
+        if link.step.is_some() {
+            return Some((file, link.clone()));
+        }
 
-    let mut query = Query::parse(last.strip_prefix(HEAD)?);
-    let picture = query.take_value("picture", PictureChoice::of_viewer);
-    let Link { step, branch, view, shows_history, .. } = Link::parse(&query.to_string()).0;
-    let link = Link { step, branch, view, shows_history, ..Link::default() };
-    Some((format!("{run}\n{section}"), link, picture))
+        let picture = query.take_value("picture", PictureChoice::of_viewer);
+        self.choose_picture(picture.or(self.view_options.picture));
+
+        let Link { step, branch, view, shows_history, .. } = Link::parse(&query.to_string()).0;
+        let (view, shows_history) = (link.view.or(view), link.shows_history.or(shows_history));
+        Some((file, Link { step, branch, view, shows_history, ..link.clone() }))
+    }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::ScenarioText;
     use super::*;
     use crate::web::lab::state::open_session;
     use quorarium_core::link::View;

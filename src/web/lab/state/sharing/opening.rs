@@ -1,7 +1,6 @@
 //! Replaces the current run with a scenario, or explains why the scenario cannot be opened.
 
 use super::LabState;
-use super::file_view;
 use crate::web::crash::{self, Notes};
 use crate::web::lab::state::reader::{self, Reader};
 use quorarium_core::catalog::find_protocol;
@@ -116,21 +115,7 @@ impl LabState {
     /// Opens a scenario at the link's position and shows any problems in the notice. If the scenario cannot be opened, the
     /// current run is kept. A local file with errors goes into the editor instead, unless it is a recording.
     pub fn open_text(&mut self, text: &ScenarioText, link: &Link, mut problems: Vec<String>) {
-        if let ScenarioText::File(name, words) | ScenarioText::Hosted(name, words) = text
-            && let Some((words, own, picture)) = file_view::split(words)
-        {
-            // A link to a hosted file has the last word.
-            let text = match text {
-                ScenarioText::File(..) => ScenarioText::File(name.clone(), words),
-                _ => ScenarioText::Hosted(name.clone(), words),
-            };
-            if link.step.is_some() {
-                return self.open_text(&text, link, problems);
-            }
-            self.choose_picture(picture.or(self.view_options.picture));
-            let Link { step, branch, view, shows_history, .. } = own;
-            let (view, shows_history) = (link.view.or(view), link.shows_history.or(shows_history));
-            let link = Link { step, branch, view, shows_history, ..link.clone() };
+        if let Some((text, link)) = self.take_saved_view(text, link) {
             return self.open_text(&text, &link, problems);
         }
 
