@@ -165,7 +165,8 @@ fn transfer(outcome: &UseStateHandle<&'static str>) -> Html {
 
     html! {
         <div class="transfer">
-            <p class="mid">{ tr!("Your progress is stored only in this browser. To continue in another browser, copy this code.") }</p>
+            <p class="mid">{ tr!("Your progress is stored only in this browser. To continue in another browser, copy this code.") }{ " " }
+                { tr!("Safari may delete your progress after a week without a visit, so keep a copy of the code.") }</p>
             <label class="coderow">
                 <span>{ tr!("Your progress code") }</span>
                 <input class="field mono" readonly=true value={storage::load_record().to_string()} />

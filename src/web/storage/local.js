@@ -36,7 +36,11 @@ const session = () => (isEmbed() ? undefined : sessionStorage);
 
 /** @param {BeforeUnloadEvent} event */
 function askBeforeLeaving(event) {
-  if (unstored.size && !isEmbed()) event.preventDefault();
+  if (!unstored.size || isEmbed()) return;
+
+  // Chrome before 119 heeds only the return value.
+  event.preventDefault();
+  event.returnValue = true;
 }
 
 /** @param {string} name */
