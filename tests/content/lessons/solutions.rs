@@ -105,3 +105,18 @@ fn a_released_solution_of_every_part_still_reaches_its_goals() {
     });
     assert_eq!(failed.collect::<Vec<_>>(), [""; 0]);
 }
+
+#[test]
+fn a_goal_that_appears_after_another_is_graded_too() {
+    let (_, source) =
+        COURSE.lessons.iter().find(|(_, it)| it.lesson.id == "raft-log-repair").unwrap();
+    let grade = |moves: &str| {
+        let solution = Solution::read(&format!("lesson raft-log-repair/6\n{moves}")).unwrap();
+        solution.grade_any(Rc::new(source.lesson.clone())).unwrap()
+    };
+    let conflict = "isolate A\nrequest f2=ben to A\nrun until leader != none and leader != A\nrequest f2=ben\nrun 20ms";
+
+    assert_eq!(grade("run 10ms"), [false, false]);
+    assert_eq!(grade(conflict), [true, false]);
+    assert_eq!(grade(&format!("{conflict}\nheal\nrun until A.log = leader.log")), [true, true]);
+}

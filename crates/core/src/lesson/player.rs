@@ -545,6 +545,8 @@ impl Player {
         }
         if is_new {
             self.show_more(session);
+            // A goal that has just appeared counts from here, and not from the next update.
+            self.set_goals(session);
         }
     }
 

@@ -2,13 +2,14 @@
 //! is ignored: the cluster and the goals come from the lesson, and only the later actions are replayed.
 
 use super::player::{Pending, PlayError, Player, numbered};
-use super::{Do, Lesson};
+use super::{Block, Do, Lesson};
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::{first_word, parse};
 use crate::scenario::phrase::{MessageVerb, NodeVerb};
 use crate::scenario::statement::{AnnotationKind, Place, Statement};
 use crate::session::Simulation;
+use crate::session::opening::open::STEPS_MAX;
 use crate::text::normalize;
 use std::rc::Rc;
 
@@ -71,11 +72,15 @@ impl Solution {
         }
         let of_lesson = |wrong: PlayError| wrong.error;
         let (mut player, mut session) =
-            Player::enter_on::<S>(lesson, self.part).map_err(of_lesson)?;
+            Player::enter_on::<S>(lesson.clone(), self.part).map_err(of_lesson)?;
         while matches!(player.pending(), Pending::Moves(_) | Pending::Question(_)) {
             player.go_on(&mut session).map_err(of_lesson)?;
         }
-        let goals: Vec<&Do> = player.goals().map(|(_, goal)| &goal.task).collect();
+        let goals = lesson.parts[self.part].blocks.iter().filter_map(|block| match block {
+            Block::Do(goal) => Some::<&Do>(goal),
+            _ => None,
+        });
+        let goals = Vec::from_iter(goals);
         if goals.is_empty() {
             return Err(no_goal());
         }
@@ -92,9 +97,36 @@ impl Solution {
             Some(run) if player.has_turn() => {
                 player.make_moves(&self.moves, run).map_err(of_lesson)?;
             }
-            _ => session.perform_all(&self.moves)?,
+            _ => self.replay(&mut player, &mut session, goals.len())?,
         }
-        Ok(player.verdicts(&session))
+        player.update_goals(&mut session);
+
+        let mut reached = Vec::from_iter(player.goals().map(|(_, goal)| goal.is_reached));
+        reached.resize(goals.len(), false);
+        Ok(reached)
+    }
+
+    /// Makes the moves in a part without turns. A goal that follows some prose appears once the earlier ones are reached, and
+    /// counts only from there. So the moves are made one by one until all goals have appeared.
+    fn replay(
+        &self,
+        player: &mut Player,
+        run: &mut dyn Simulation,
+        goals: usize,
+    ) -> Result<(), Diagnostic> {
+        let mut moves = &self.moves[..];
+        while player.goals().count() < goals
+            && let Some((made, later)) = moves.split_at_checked(1)
+        {
+            run.perform_all(made)?;
+            // Each move has a limit of its own, and the lines may come from an untrusted source.
+            if run.as_session().is_some_and(|run| run.position() > STEPS_MAX) {
+                return Err(Diagnostic::of_line(made[0].0, "this solution is too long to replay"));
+            }
+            player.update_goals(run);
+            moves = later;
+        }
+        run.perform_all(moves)
     }
 
     /// Grades a part of either kind, whether it runs one cluster or Multi-Raft.
