@@ -1,9 +1,9 @@
 //! Compares how far the script has come with the places in a part's text.
 
 use super::{Pending, Player, ShownBlock, statements};
-use crate::lesson::Block;
 use crate::lesson::overview::{self, Stop};
 use crate::lesson::passage::{Kind, Passage};
+use crate::lesson::{Block, Part};
 use crate::protocol::command::Operation;
 use crate::scenario::invitation::Invitation;
 use crate::scenario::parse::parse_statement;
@@ -71,9 +71,15 @@ impl Player {
         self.style.writes.iter().find(|command| !is_sent(command)).cloned()
     }
 
-    /// The values that the lesson's scenarios propose, and then those of the present goals' solutions.
+    /// The values that the reader can choose from. Those of the lesson's other runs would mean nothing here.
     pub fn values(&self) -> Vec<String> {
-        let blocks = self.lesson.parts.iter().flat_map(|part| &part.blocks);
+        let first = self.lesson.set_up_of(self.part).unwrap_or(self.part);
+        self.values_in(&self.lesson.parts[first..=self.part])
+    }
+
+    /// The values that these parts' scenarios propose, and then those of the present goals' solutions.
+    fn values_in(&self, parts: &[Part]) -> Vec<String> {
+        let blocks = parts.iter().flat_map(|part| &part.blocks);
         let scripts = blocks.filter_map(|block| match block {
             Block::Scenario(text) => Some(text),
             _ => None,
@@ -90,7 +96,7 @@ impl Player {
     /// The value that a what-if proposes: the author's first one that no proposer has yet, or else the last one that is not chosen.
     #[doc(hidden)]
     pub fn next_value(&self, session: &Session) -> Option<String> {
-        let values = self.values();
+        let values = self.values_in(&self.lesson.parts);
         let is_new = |wanted: &&String| {
             let mut actions =
                 session.history().branches().iter().flat_map(|branch| branch.actions());
