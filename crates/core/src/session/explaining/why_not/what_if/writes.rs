@@ -128,7 +128,10 @@ impl Write {
             return Fate::Committed { is_confirmed: client.is_none() || heard.is_some() };
         }
 
-        let is_open = |cell: &LogCell| committed_at(world, cell.index).is_none();
+        // With a rule off, a copy can still replace what another node has committed.
+        let is_open = |cell: &LogCell| {
+            !world.rules_off().is_empty() || committed_at(world, cell.index).is_none()
+        };
         let holders: NodeSet =
             copies.iter().filter(|(_, cell)| is_open(cell)).map(|(node, _)| *node).collect();
         if !holders.is_empty() {
