@@ -7,6 +7,7 @@ use crate::protocol::cluster::NodeId;
 use crate::protocol::inspect::Glyph;
 use crate::protocol::profile::Picture;
 use crate::render::parts::layout::{Bounds, along};
+use crate::render::parts::partition::distance;
 use crate::render::parts::{links, node};
 use crate::render::{Form, Point, Shape};
 use crate::scenario::picture_parts::Part;
@@ -133,7 +134,15 @@ pub(super) fn cut_marks(plan: &mut Plan) -> Vec<Shape> {
         let side = 2 * links::SCISSORS;
         let places = [0, -120, 120, -240, 240]
             .map(|shift| Bounds::around(route.at(position + shift), side, side));
-        if let Some(place) = plan.token_room.claim(&places, &|_| 0) {
+
+        // Next to a third node, the mark would seem to cut that node's link.
+        let others = plan.members.iter().filter(|node| ![from, to].contains(node));
+        let others = Vec::from_iter(others.map(|node| plan.places[*node]));
+        let near = 3 * plan.radius;
+        let crowding = |place: Bounds| {
+            others.iter().map(|other| (near - distance(*other, place.middle())).max(0)).sum()
+        };
+        if let Some(place) = plan.token_room.claim(&places, &crowding) {
             all.push(links::cut_mark(
                 plan.scene,
                 (from, to),
