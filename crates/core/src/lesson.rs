@@ -297,6 +297,18 @@ pub enum Block {
 }
 
 impl Block {
+    /// The sentences that the reader sees.
+    fn texts(&self) -> Vec<&Text> {
+        match self {
+            Block::Headline(text) => vec![text],
+            Block::Prose(prose) => prose.texts(),
+            Block::Shows(shown) => shown.iter().map(|(_, says)| says).collect(),
+            Block::Predict(it) => it.choices.iter().map(|it| &it.why).chain([&it.ask]).collect(),
+            Block::Do(it) => vec![&it.goal],
+            _ => Vec::new(),
+        }
+    }
+
     fn shows_latency(&self) -> bool {
         matches!(self, Block::Picture(it) if it.shows_latency())
     }

@@ -1,7 +1,12 @@
 //! No mark of a picture suggests the opposite of the state.
 
+use super::fonts::Fonts;
+use super::overviews::{FRAMES, draw};
+use crate::content::lessons::COURSE;
 use crate::support::scenarios::open_inline;
+use quorarium::lesson::player::Player;
 use quorarium::render::still;
+use std::rc::Rc;
 
 /// The texts of the picture at the end of a scenario.
 fn texts(scenario: &str) -> Vec<String> {
@@ -58,4 +63,15 @@ fn agreement_is_named_before_the_invariants_that_led_to_its_violation() {
          wipe A1 A2; crash A3; propose P2 coffee; settle",
     );
     assert!(shown.iter().any(|text| text.starts_with("Agreement")), "{shown:?}");
+}
+
+#[test]
+fn a_person_whom_the_text_names_is_drawn() {
+    let mut lessons = COURSE.lessons.iter();
+    let (_, source) = lessons.find(|(_, it)| it.lesson.id == "why-agree").unwrap();
+    let (player, session) = Player::enter(Rc::new(source.lesson.clone()), 1).unwrap();
+
+    let drawn = Fonts::new().texts(&draw(&player, &session, FRAMES[0]), "stage");
+    let drawn = Vec::from_iter(drawn.into_iter().map(|text| text.text));
+    assert!(has(&drawn, "Ann") && has(&drawn, "Ben"), "{drawn:?}");
 }

@@ -4,7 +4,7 @@ use super::BlockLines;
 use super::blocks::Reader;
 use crate::lesson::overview::Kind;
 use crate::lesson::picture::{NODE, VARIABLE, WITH, WITHOUT};
-use crate::lesson::prose::{Text, plain};
+use crate::lesson::prose::plain;
 use crate::lesson::{Block, Detail, Part};
 use crate::render::layouts::plain::variables::Source;
 use crate::scenario::drawing::{PictureChoice, PictureKind};
@@ -89,7 +89,7 @@ impl Reader<'_> {
             let Some((Block::Picture(picture), line)) = picture else { continue };
 
             let words: String =
-                blocks[stop.block..stop.end].iter().flat_map(texts).map(plain).collect();
+                blocks[stop.block..stop.end].iter().flat_map(Block::texts).map(plain).collect();
             for variable in picture.choices(VARIABLE) {
                 let Source::Variable { name, .. } = Source::parse(&variable) else { continue };
                 if !words.contains(name) && !named.iter().any(|it| it == name) {
@@ -98,17 +98,6 @@ impl Reader<'_> {
                 named.push(name.to_string());
             }
         }
-    }
-}
-
-fn texts(block: &Block) -> Vec<&Text> {
-    match block {
-        Block::Headline(text) => vec![text],
-        Block::Prose(prose) => prose.texts(),
-        Block::Shows(shown) => shown.iter().map(|(_, says)| says).collect(),
-        Block::Predict(it) => it.choices.iter().map(|it| &it.why).chain([&it.ask]).collect(),
-        Block::Do(it) => vec![&it.goal],
-        _ => Vec::new(),
     }
 }
 

@@ -124,7 +124,7 @@ impl Player {
             hidden_nodes,
             people: self.lesson.people(),
             hidden_logs,
-            invited_clients: self.invited_clients(session),
+            featured_clients: self.featured_clients(session),
             words: self.lesson.names().to_vec(),
             cited_entries: Vec::new(),
             labels: Vec::new(),

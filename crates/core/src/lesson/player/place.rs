@@ -3,6 +3,7 @@
 use super::{Pending, Player, ShownBlock, statements};
 use crate::lesson::overview::{self, Stop};
 use crate::lesson::passage::{Kind, Passage};
+use crate::lesson::prose::plain;
 use crate::lesson::{Block, Part};
 use crate::protocol::command::Operation;
 use crate::scenario::invitation::Invitation;
@@ -113,9 +114,9 @@ impl Player {
         self.invitation_in(block)
     }
 
-    /// The display names of the clients whose requests the reader has just sent and is about to send. The first is still idle
-    /// in the picture from which its request sets out.
-    pub(super) fn invited_clients(&self, session: &Session) -> Vec<String> {
+    /// The display names of the clients that are drawn even while they are idle: the people whom the present text names, and
+    /// those whose requests the reader has just sent and is about to send.
+    pub(super) fn featured_clients(&self, session: &Session) -> Vec<String> {
         let unseen = self.seen.len() - usize::from(matches!(self.pending(), Pending::Moves(_)));
         let played = (0..unseen).rfind(|block| matches!(self.blocks()[*block], Block::Scenario(_)));
         let next = (unseen..self.blocks().len()).find(|block| !self.blocks()[*block].is_setting());
@@ -127,7 +128,17 @@ impl Player {
                 _ => None,
             }
         };
-        played.into_iter().chain(next).filter_map(client).collect()
+        let invited = played.into_iter().chain(next).filter_map(client);
+
+        let present = &self.blocks()[played.unwrap_or(0)..self.seen.len()];
+        let texts = Vec::from_iter(present.iter().flat_map(Block::texts).map(plain));
+        let is_named = |name: &String| {
+            let mut words =
+                texts.iter().flat_map(|text| text.split(|it: char| !it.is_alphanumeric()));
+            words.any(|word| word == name)
+        };
+        let people = self.lesson.people().into_iter().map(|client| session.display_name(&client));
+        invited.chain(people.filter(is_named)).collect()
     }
 
     fn invitation_in(&self, block: usize) -> Option<(Invitation, Statement)> {

@@ -168,7 +168,7 @@ impl Description {
             settings.reserved.absent.clear();
             settings.variables.clear();
             settings.named_indexes.clear();
-            settings.invited_clients.clear();
+            settings.featured_clients.clear();
             settings.highlighted.clear();
             settings.hidden_nodes.clear();
         }

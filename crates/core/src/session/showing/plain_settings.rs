@@ -30,8 +30,8 @@ pub struct PlainSettings {
     pub(crate) people: Vec<String>,
     /// The names of the servers whose logs are left out while they are down.
     pub(crate) hidden_logs: Vec<String>,
-    /// The display names of the clients that are drawn even while idle, because the reader sends their requests.
-    pub(crate) invited_clients: Vec<String>,
+    /// The display names of the clients that are drawn even while idle, because the text names them or the reader sends their requests.
+    pub(crate) featured_clients: Vec<String>,
     /// Words of the run, each with the word that is displayed in its place.
     pub(crate) words: Vec<(String, String)>,
     /// The indexes that the caption names.

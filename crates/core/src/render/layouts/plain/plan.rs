@@ -150,9 +150,9 @@ impl<'a> Plan<'a> {
         });
         plan.logs.retain(|(node, _)| *node < scene.nodes.len());
         let is_shown = |caller: &Caller| {
-            let is_invited = scene.extras.settings.invited_clients.contains(&caller.name);
+            let is_featured = scene.extras.settings.featured_clients.contains(&caller.name);
             scene.shows(Part::Clients)
-                && (scene.shows(Part::IdleClients) || is_invited || !caller.is_idle())
+                && (scene.shows(Part::IdleClients) || is_featured || !caller.is_idle())
         };
         let clients =
             std::mem::take(&mut plan.callers).into_iter().zip(std::mem::take(&mut plan.clients));
