@@ -41,7 +41,7 @@ pub fn english() -> Language {
             have how i if in into is isn it its just ll m me mean meaning means must my need needs no not of on or our please re \
             really s should show so some t tell than that the their them then there these they this to us use used uses using \
             ve want was we were what when where which while who why will with won work works would you your \
-            able anybody anyone anything anyway aren away basically because certain couldn distributed either else ever everybody everyone \
+            able anybody anyone anything anyway aren away basically because certain couldn distributed either ever everybody everyone \
             exact given going hasn haven having here however instead itself lot lots maybe may merely might nobody now ok okay \
             particular people perhaps possible quite rather right said say says shall shouldn simply since somebody \
             somehow someone something still straight such suppose supposed sure thing things those though understand upon very \
@@ -63,7 +63,7 @@ pub fn english() -> Language {
             overwrite overwritten override, write written wrote, send sent, keep kept retain, hold held, know known knew, \
             forget forgot forgotten, decide decision, win winner beat, enough sufficient suffice, require necessary, \
             prevent avoid, stuck hang stall, safe safety, recover recovery, expire expiry, same identical, \
-            several multiple, empty blank, execute apply, protocol algorithm, notify notification, skip omit, \
+            several multiple, another else, empty blank, execute apply, protocol algorithm, notify notification, skip omit, \
             fsync flush, drift skew, zookeeper zk, cockroachdb cockroach, application app, drawback downside disadvantage, \
             1 one, 2 two, 3 three, 4 four, 5 five, 6 six, 7 seven, 8 eight",
     }
