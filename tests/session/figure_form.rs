@@ -138,7 +138,7 @@ fn an_action_follows_the_stop_that_is_shown_unless_a_later_one_would_fail() {
     assert!(
         form.rejected[0]
             .reason
-            .contains(&format!("never get to the stop \"{}", form.captions()[2]))
+            .contains(&format!("never get to the stop \"{}", form.captions()[3]))
     );
 
     form.enter(Field::Removal(1), "");
