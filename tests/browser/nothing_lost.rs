@@ -88,9 +88,10 @@ fn the_work_in_lessons_gives_up_its_room_to_a_draft() {
     }";
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
-        page.open("#/lab/raft").await?;
+        page.open("#/lab/raft?story=text").await?;
         page.evaluate(FILL).await?;
-        page.run_text("cluster raft 3\n# My own text\nstep 3").await?;
+        page.press("#text.rich").await?;
+        page.keys("# My own text").await?;
 
         let is_stored = "Object.values(localStorage).some(text => text.includes('My own text'))";
         page.until("the draft", is_stored).await?;
@@ -109,7 +110,7 @@ fn the_studio_copies_the_text_that_is_still_in_its_field() {
 
         page.replace_text("[data-draft='Name of C']", "zürich").await?;
         page.press(".snippets .lines button").await?;
-        page.until("the name", "window.copied?.includes('name C=z&#252;rich')").await?;
+        page.until("the name", r#"window.copied?.includes('name C="z&#252;rich"')"#).await?;
         page.assert_no_console_errors().await
     });
 }

@@ -22,9 +22,9 @@ const PAGES: [(&str, &[&str]); 17] = [
     ("#/lab/paxos?scenario=lecture", &["[data-do='read next']"; 3]),
     ("#/lab/etcd-3", &["[data-do^='console run']"; 2]),
     ("#/embed/raft/figure-8", &["[data-do='read next']"; 2]),
-    ("#/multi-raft?scenario=losing-a-store&k=9000000", &["[data-do^='view ranges']"]),
-    ("#/compare/half-finished-write", &["[data-do^='view numbers']"]),
-    ("#/speed/slow-follower", &["[data-do$=table]"]),
+    ("#/multi-raft?scenario=losing-a-store&k=9000000", &["[data-do='fleet view ranges']"]),
+    ("#/compare/half-finished-write", &["[data-do='view tables']"]),
+    ("#/speed/slow-follower", &["[data-do='sheet share']"]),
     ("#/find/adversary?k=30", &["[data-do=step]"; 2]),
     ("#/practice/raft-election?seed=7", &["[type=submit]", "#part-0 label"]),
     ("#/write/fix-raft/3?k=3", &["[data-do=step]"; 2]),
@@ -38,7 +38,7 @@ const TEXT: &str = "document.querySelector('#app').textContent.replace(/[⟦⟧]
 /// True if the headlines, the lessons' text and the buttons are translated, and the code, the names and the counters are not.
 const IS_TRANSLATED: &str = "!untranslated().length
     && [...document.querySelectorAll('h1, .narrative p, button.btn')].every(element =>
-        !/[a-z]{3}/.test(element.textContent) || element.closest('.console') || element.querySelector('font'))
+        !/[a-z]{3}/.test(element.textContent) || element.closest('.console') || element.querySelector('font, .mono'))
     && document.querySelector('#app font')
     && !document.querySelector(':is(code, pre, .console, .node-name, .clock) font')";
 
