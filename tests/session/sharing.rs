@@ -79,22 +79,20 @@ fn a_link_whose_run_has_changed_opens_at_the_nearest_step_and_says_so() {
     };
     let differs = "The state at this step differs from the one that was shared.";
     let changed = "The scenario or the simulator has changed since the link was created.";
-    let (step, notice) = opened("step 12", "k=9&f=0000000000000001");
-    assert!(
-        step == 9 && notice.starts_with(&format!("{differs} {changed} Older links")),
-        "{notice}"
+    assert_eq!(opened("step 12", "k=9&f=0000000000000001"), (9, format!("{differs} {changed}")));
+    assert_eq!(
+        opened("step 12", "k=20&f=0000000000000001"),
+        (12, "This run has no step 20. Showing its last step (12) instead.".to_string())
     );
-    let (step, notice) = opened("step 12", "k=20&f=0000000000000001");
-    let nearest = "This run has no step 20. Showing its last step (12) instead. Older links";
-    assert!(step == 12 && notice.starts_with(nearest), "{notice}");
     assert_eq!(
         opened("step 12", "k=9&b=gone"),
         (9, "This run has no branch named \"gone\". Showing \"main\" instead.".to_string())
     );
-    // A line that fails explains the difference, so only the known corrections follow it.
-    let (step, notice) = opened("heal A-B\nstep 12", "k=9&f=0000000000000001");
-    let failed = format!("{differs} Line 3: A-B is not cut. Older links");
-    assert!(step == 9 && notice.starts_with(&failed), "{notice}");
+    // A line that fails explains the difference, so the simulator is not blamed.
+    assert_eq!(
+        opened("heal A-B\nstep 12", "k=9&f=0000000000000001"),
+        (9, format!("{differs} Line 3: A-B is not cut."))
+    );
 }
 
 #[test]

@@ -80,12 +80,7 @@ pub(super) const PROFILE: Profile = Profile {
     }),
     messages: Some(Messages { electing: &["RequestVoteReply"], ..Messages::NONE }),
     phases: PHASES,
-    words: Words {
-        corrections: Some(msg!(
-            "Older links may replay differently because a partition now covers the servers that join later, and a membership change can complete a pending read."
-        )),
-        ..Words::USUAL
-    },
+    words: Words::USUAL,
     dials: &[Dial::DELAY, Dial::LOSS, Dial::ELECTION_TIMEOUT],
     main_invariant: Some("State Machine Safety"),
     ..Profile::PLAIN
