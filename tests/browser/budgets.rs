@@ -17,11 +17,11 @@ use crate::harness::Browser;
 use crate::page::Page;
 use crate::site::{self, files};
 
-const LAB: f64 = 662.0;
-const EMBED: f64 = 868.0;
-const PLAIN_FIGURE: f64 = 915.0;
-const SERVICE_LAB: f64 = 832.0;
-const LESSON: f64 = 1072.0;
+const LAB: f64 = 668.0;
+const EMBED: f64 = 880.0;
+const PLAIN_FIGURE: f64 = 928.0;
+const SERVICE_LAB: f64 = 843.0;
+const LESSON: f64 = 1086.0;
 const WRITE_A_NODE: f64 = 1232.0;
 const FONTS: f64 = 60.0;
 

@@ -158,3 +158,16 @@ fn a_reload_keeps_the_consoles_own_output_and_back_returns_from_the_lab_to_its_s
         page.until("the story", "document.querySelector(\"[data-do='read lab']\")").await
     });
 }
+
+#[test]
+fn a_first_move_in_a_challenge_is_saved_although_the_reader_never_leaves() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.open("#/learn/raft-challenges/1").await?;
+        page.press("[data-key=node-1] .body").await?;
+        page.press("[data-do='do crash B']").await?;
+
+        let is_stored = "Object.keys(localStorage).some(name => name.includes(':part/'))";
+        page.until("the part's work", is_stored).await
+    });
+}

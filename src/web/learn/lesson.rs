@@ -285,7 +285,10 @@ impl Playable for LabLesson {
         }
         self.glide.take_if(|glide| glide.is_over());
 
-        if !self.is_replaying() {
+        if self.is_replaying() {
+            // The reader may leave before their move has played to its end.
+            self.part.notice_work(self.lab.state.run.session());
+        } else {
             self.follow_run();
         }
         self.part.follow_replay(self.is_replaying());

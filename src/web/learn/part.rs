@@ -210,6 +210,13 @@ impl LessonPart {
         self.sight.renew(if has_moved { Wanted::Picture } else { Wanted::Passage });
     }
 
+    /// Claims the part if the reader has done more than read.
+    pub(super) fn notice_work(&self, session: &dyn Simulation) {
+        if self.reading.has_work(session) {
+            self.claim_work();
+        }
+    }
+
     /// From the reader's first move on, this visit's work takes the place of the earlier work.
     fn claim_work(&self) {
         self.page.keeper.iter().for_each(|keeper| keeper.claim());
@@ -318,9 +325,7 @@ impl LessonPart {
         let (at, solved) = (reading.at(), reading.solved());
         let had_setback = reading.shown().setback().is_some();
         reading.catch_up(session);
-        if self.reading.has_work(session) {
-            self.claim_work();
-        }
+        self.notice_work(session);
 
         let reading = &self.reading;
         if let Some(text) = reading.solution().filter(|_| reading.solved() != solved) {

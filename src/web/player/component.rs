@@ -178,6 +178,7 @@ impl Component for Player {
                 in_language_of(mode, || self.page.tick(at));
                 if !self.page.is_moving() && !may_resize {
                     self.acted();
+                    self.save_work_soon();
                 }
             }
             Message::Measure => {
