@@ -149,6 +149,13 @@ fn a_reload_keeps_the_consoles_own_output_and_back_returns_from_the_lab_to_its_s
         page.refresh().await?;
         page.sees(".console", "C is healthy").await?;
 
+        page.evaluate("window.entries = history.length").await?;
+        page.press(".top .crumb").await?;
+        page.find(By::Css(".sheet option[value='5']")).await?.click().await?;
+        page.until("a new entry", "history.length > window.entries").await?;
+        page.back().await?;
+        page.sees(".console", "C is healthy").await?;
+
         page.open("#/lab/raft?scenario=figure-8").await?;
         page.press("[data-do='read lab']").await?;
         page.until("the lab's address", "location.hash.includes('lab=1')").await?;

@@ -47,7 +47,7 @@ pub(super) struct AddressBar {
     /// The entry of the browser's history that holds it.
     visit: String,
     /// True from a change of the page until the address bar shows it.
-    is_behind: bool,
+    pub is_behind: bool,
     was_presenting: bool,
     rest: Option<Timeout>,
     /// The text that was last saved in the browser because it did not fit in the address.

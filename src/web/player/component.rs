@@ -211,7 +211,10 @@ impl Component for Player {
             Message::Rested => self.update_address(None, None),
             Message::Keep(replaced) => self.update_address(Some(*replaced), None),
             Message::WithAddress(then) => self.update_address(None, Some(then)),
-            Message::Addressed(made) => self.show_address(*made),
+            Message::Addressed(made) => {
+                self.show_address(*made);
+                self.save_work_soon();
+            }
         }
         self.needs_measuring |= may_resize;
         self.settle();

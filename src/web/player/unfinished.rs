@@ -64,7 +64,11 @@ impl Player {
             && !crash::has_panicked()
             && let Some(work) = self.page.unfinished()
         {
-            self.store_work(&work.to_string(), is_active);
+            // Until a new run has its own entry of the history, the work there is that of the run which Back returns to.
+            let work = work.to_string();
+            if !(work.is_empty() && is_active && self.address.is_behind) {
+                self.store_work(&work, is_active);
+            }
         }
     }
 
