@@ -30,7 +30,9 @@ fn etcdctl_fails_alike_on_a_dead_member_and_on_the_survivor() {
             // The default of 5 s is shorter than the member's own timeout too.
             let flags = ["--command-timeout=1s", "--endpoints", &cluster.member(member).client_url];
             let output = etcdctl().args(flags).args(command.split(' ')).output().unwrap();
-            let real = String::from_utf8_lossy(&output.stderr);
+            // The member gets the same deadline, and now and then reports it before the client notices.
+            let real = String::from_utf8_lossy(&output.stderr)
+                .replace("rpc error: code = Unknown desc = ", "");
 
             let ours = our_error("etcd", &format!("etcdctl --endpoints={member} {command}"));
             assert_eq!(real.lines().last(), Some(&*ours), "{command} on {member}");
