@@ -135,7 +135,7 @@ const FIRST_SEEDS: &[(&str, u32)] = &[
     ("recipe.fence on etcd", 11796),
     ("zookeeper.prepare-on-proposed", 9),
     ("zookeeper.read-behind-own-writes", 2),
-    ("zookeeper.event-before-data", 22),
+    ("zookeeper.event-before-data", 36),
     ("zookeeper.rewatch-from-last", 49),
     ("zookeeper.close-through-log", 1),
     ("zookeeper.extend-sessions", 13),
