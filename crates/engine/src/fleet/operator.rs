@@ -413,6 +413,8 @@ impl Fleet {
             _ if !own.is_settled() => {}
             Order::Add(to, joins) if on(to).is_none() && range.replicas.len() < LIVES_MAX => {
                 self.step(id, format!("snapshot {}", self.name(id)).into(), self.snapshot(id));
+                // A lab would guess the new server's side of a partition, but its store decides. `launch` cuts the links again.
+                self.record_links(id.range, "heal", &self.cuts());
                 let new = self.create_replica(id.range, to);
                 self.administer(id, AdminRequest::Add(new.node, joins));
                 self.launch(id.range, new.node.into());
