@@ -205,6 +205,13 @@ fn acknowledging(world: &World, leader: NodeId, voters: NodeSet, index: u64) -> 
     voters.iter().filter(has_entry).count()
 }
 
+/// The running voters that can exchange messages with a leader.
+fn reachable(world: &World, leader: NodeId, voters: NodeSet) -> usize {
+    let is_cut = |node| world.links().is_cut(node, leader) || world.links().is_cut(leader, node);
+    let is_running = |node| world.status(node).is_some() && !world.host(node).paused;
+    voters.iter().filter(|voter| is_running(*voter) && !is_cut(*voter)).count()
+}
+
 /// The voters that have voted for a leader in its term.
 fn voting(world: &World, leader: NodeId, voters: NodeSet) -> usize {
     let vote = |node: NodeId| {
@@ -243,9 +250,12 @@ fn each_outline_and_its_count_agree_with_the_configuration_of_its_leader() {
             for voters in used(leader).into_iter().filter(|voters| !voters.is_empty()) {
                 let share = |have: usize| format!("{have} of {}", voters.len());
                 let acknowledged = acknowledging(world, leader, voters, index);
+                // A majority for an earlier entry gives way to the lack of one for the next.
+                let (reached, majority) = (reachable(world, leader, voters), voters.len() / 2 + 1);
                 let has_share = |rank: usize| {
                     let words = words(&session, width, &format!("members{rank}"));
                     words.contains(&share(acknowledged))
+                        || (reached < majority && words.contains(&share(reached)))
                         || (acknowledged <= 1
                             && words.contains(&share(voting(world, leader, voters))))
                 };
