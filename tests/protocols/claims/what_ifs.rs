@@ -8,11 +8,13 @@ mod truth;
 use super::checker::{Checker, Findings};
 use super::runs::visit;
 use crate::support::files::files_below;
+use crate::support::generated;
 use quorarium::lesson::course::{Overview, is_core};
 use quorarium::lesson::player::{Player, perform};
 use quorarium::lesson::reading::Reading;
 use quorarium::lesson::{Lesson, compile};
 use quorarium::presets::LECTURES;
+use quorarium::protocol::digest::Digest;
 use quorarium::session::Session;
 use quorarium::session::open::open_scenario;
 use quorarium::session::why_not::{Span, WhatIf, Wording};
@@ -258,7 +260,8 @@ impl Sweep {
         Some(played)
     }
 
-    fn finish(mut self) {
+    /// `kind` names the file with a digest of each protocol's answers, which no restructuring may change.
+    fn finish(mut self, kind: &str) {
         for ((protocol, text), (count, example)) in &self.answers {
             println!("{protocol}, {count} times: {text} ({example})");
         }
@@ -275,6 +278,12 @@ impl Sweep {
             self.faults.join("\n")
         );
         self.findings.assert_all_true();
+
+        let answers = Vec::from_iter(&self.answers);
+        let of_protocols = answers.chunk_by(|one, other| one.0.0 == other.0.0);
+        let lines = of_protocols.map(|own| format!("{:016x} {}\n", Digest::of(own), own[0].0.0));
+        let file = format!("tests/data/digests/what-ifs-in-{kind}.txt");
+        generated::check(&file, &String::from_iter(lines));
     }
 }
 
@@ -286,7 +295,7 @@ fn a_fault_at_any_stop_of_a_core_lesson_gets_a_true_and_relevant_answer() {
         let stops = (0..lesson.parts.len()).flat_map(|part| stops_of_part(&lesson, part));
         stops.for_each(|stop| sweep.stop(&stop));
     }
-    sweep.finish();
+    sweep.finish("lessons");
 }
 
 #[test]
@@ -294,7 +303,7 @@ fn a_fault_at_any_stop_of_a_core_lesson_gets_a_true_and_relevant_answer() {
 fn a_fault_at_any_stop_of_a_lecture_gets_a_true_and_relevant_answer() {
     let mut sweep = Sweep::default();
     stops_of_lectures().iter().for_each(|stop| sweep.stop(stop));
-    sweep.finish();
+    sweep.finish("lectures");
 }
 
 #[test]
@@ -304,7 +313,7 @@ fn a_fault_in_any_lab_gets_a_true_and_relevant_answer() {
     for protocol in super::PROTOCOLS {
         sweep.stop(&Stop::of_scenario(&format!("{}run 1s", fresh_text(protocol, 1, &[]))));
     }
-    sweep.finish();
+    sweep.finish("labs");
 }
 
 #[test]
