@@ -70,8 +70,6 @@
 #![forbid(unsafe_code)]
 
 #[cfg(any(feature = "early-pictures", not(feature = "generator")))]
-mod deprecated;
-#[cfg(any(feature = "early-pictures", not(feature = "generator")))]
 pub mod web;
 
 #[cfg(test)]

@@ -26,9 +26,6 @@ pub mod start_cluster;
 #[doc(hidden)]
 pub mod studio;
 
-#[doc(hidden)]
-pub use crate::deprecated::web::root::*;
-
 #[cfg(target_arch = "wasm32")]
 mod app;
 #[cfg(target_arch = "wasm32")]

@@ -1,10 +1,9 @@
-//! Tests of the command line, and of the deprecated Rust API.
+//! Tests of the command line.
 
 mod ask;
 mod class_lists;
 mod cli;
 mod defaults;
-mod deprecated;
 mod embed_folder;
 mod figure_stills;
 mod figures;

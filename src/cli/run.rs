@@ -131,7 +131,7 @@ fn stream(input: &Input, limits: Limits, arguments: &Arguments) -> Result<(), Fa
 
     let reason = waiting::of_scenario(&played);
     if let Some(session) = &played.session {
-        let end = runner::final_json_with(&json::state(session), &played.warnings);
+        let end = runner::final_json(&json::state(session), &played.warnings);
         let end = with_field(end, "start", start(input, &played, arguments));
         say(with_field(end, "reason", reason.as_deref()));
     }

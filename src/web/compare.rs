@@ -16,8 +16,6 @@ use page::ComparePage;
 use quorarium_core::live::style_sheets;
 use yew::prelude::*;
 
-pub use crate::deprecated::web::compare::*;
-
 /// The styles.
 pub const STYLE: &str =
     style_sheets!("compare-pictures.css", "compare.css", "cards.css", "editor.css");

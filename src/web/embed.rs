@@ -20,9 +20,6 @@ pub mod parent;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod splice;
 
-#[cfg(target_arch = "wasm32")]
-pub use crate::deprecated::web::embed::*;
-
 /// The styles.
 #[cfg(target_arch = "wasm32")]
 pub const STYLE: &str = quorarium_core::live::style_sheets!("embed.css");

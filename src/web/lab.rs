@@ -21,7 +21,4 @@ pub(crate) mod page;
 pub(crate) mod tools;
 
 #[cfg(target_arch = "wasm32")]
-pub use crate::deprecated::web::lab::{Lab, LabProps};
-pub use crate::deprecated::web::lab_modules::*;
-#[cfg(target_arch = "wasm32")]
 pub use live::parts::LabParts;

@@ -3,8 +3,6 @@
 use quorarium_core::protocol::time::Micros;
 use quorarium_core::session::watching;
 
-pub use crate::deprecated::web::pace::*;
-
 /// Real milliseconds per simulated millisecond at 1× speed, when several runs share a clock.
 const REAL_MS_A_SIMULATED: f64 = 12.0;
 
@@ -97,20 +95,17 @@ pub struct Pace {
     pub speed: Speed,
     last: Option<f64>,
     waited: f64,
-    /// Only the deprecated methods use these two times.
-    pub(crate) spoken: Option<f64>,
-    pub(crate) stepped: Option<f64>,
 }
 
 impl Pace {
     /// Creates a pace at 1× speed.
     pub fn new() -> Pace {
-        Pace { speed: Speed(4), last: None, waited: 0.0, spoken: None, stepped: None }
+        Pace { speed: Speed(4), last: None, waited: 0.0 }
     }
 
     /// Resets the frame timing when playback starts.
     pub fn start(&mut self) {
-        (self.last, self.waited, self.stepped) = (None, 0.0, None);
+        (self.last, self.waited) = (None, 0.0);
     }
 
     /// Converts real milliseconds to simulated time at the constant rate used when several runs share a clock.

@@ -21,15 +21,6 @@ mod qr;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod slide;
 
-#[cfg(target_arch = "wasm32")]
-pub use crate::deprecated::web::present::*;
-
-/// The old slides of a lesson.
-#[deprecated(note = "presenter mode shows a lesson's own stops")]
-pub mod slides {
-    pub use crate::deprecated::web::slides::*;
-}
-
 /// The styles.
 pub const STYLE: &str = quorarium_core::live::style_sheets!("present.css");
 

@@ -8,7 +8,7 @@ use quorarium::link::Link;
 use quorarium::protocol::options::OptionKind;
 use quorarium::session::scene::Scene;
 use quorarium::web::action::{UiAction, fill};
-use quorarium::web::lab::sharing::ScenarioText;
+use quorarium::web::lab::state::sharing::ScenarioText;
 use quorarium::web::lab::state::{LabState, SEED, fresh_text, open_session};
 use quorarium::{catalog, presets};
 use rand::seq::IndexedRandom;
@@ -120,13 +120,13 @@ fn navigation(lab: &LabState, random: &mut ChaCha8Rng) -> Vec<String> {
     let shown = &lab.run.shown;
     let place = random.random_range(0..shown.branches.len());
     let name = ["a try", "the \"other\" one", "50% #2"].choose(random).unwrap();
-    let mut all = ["back", "end", "present", "task undo"].map(String::from).to_vec();
+    let mut all = ["back", "end", "present", "lab undo"].map(String::from).to_vec();
     all.extend([
         format!("seek {}", random.random_range(0..=shown.last_step)),
         format!("press branch-{place}"),
-        format!("task branch {name}"),
-        format!("task rename {place} {name}"),
-        format!("task delete {place}"),
+        format!("lab branch {name}"),
+        format!("lab rename {place} {name}"),
+        format!("lab delete {place}"),
     ]);
     all
 }
@@ -151,7 +151,7 @@ fn random_action(draw: usize, lab: &LabState, random: &mut ChaCha8Rng) -> Option
 
 fn apply(lab: &mut LabState, action: &str) {
     match UiAction::parse(action).unwrap_or_else(|| panic!("{action} is not an action")) {
-        UiAction::Task(words) => drop(lab.run_task(&words)),
+        UiAction::Command("lab", words) => drop(lab.run_lab_task(words.parse().unwrap())),
         // Playing for a few frames leaves the clock between two steps, where the next action then happens.
         UiAction::TogglePlay => {
             lab.apply(UiAction::TogglePlay);

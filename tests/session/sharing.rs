@@ -4,11 +4,15 @@ use quorarium::link::{Link, Source};
 use quorarium::presets;
 use quorarium::session::open;
 use quorarium::web::action::UiAction;
-use quorarium::web::lab::sharing::{BrowserEffect, ScenarioText};
+use quorarium::web::lab::state::sharing::{BrowserEffect, ScenarioText};
+use quorarium::web::lab::state::story::StoryTab;
 use quorarium::web::lab::state::{LabState, open_session};
-use quorarium::web::lab::story::StoryTab;
 
 const SET_UP: &str = "cluster raft 5\nseed 7\n";
+
+fn task(lab: &mut LabState, words: &str) -> BrowserEffect {
+    lab.run_lab_task(words.parse().unwrap())
+}
 
 fn lab() -> LabState {
     let mut lab = LabState::new(open_session(SET_UP).unwrap());
@@ -140,28 +144,26 @@ fn what_would_never_end_is_cut() {
 fn lines_are_named_deleted_brought_back_and_compared() {
     let mut lab = lab();
     open(&mut lab, &preset("figure-8"));
-    assert_eq!(lab.run_task("rename 1 The \"other\" one"), BrowserEffect::Nothing);
+    assert_eq!(task(&mut lab, "rename 1 The \"other\" one"), BrowserEffect::Nothing);
     assert_eq!(names(&lab), ["main", "The \"other\" one"]);
-    lab.run_task("rename 0 first");
+    task(&mut lab, "rename 0 first");
     assert_eq!(lab.refusal, "main is the root branch and cannot be renamed");
-    lab.run_task("compare 0 1");
+    task(&mut lab, "compare 0 1");
     let found = lab.sharing.branches.compared(&lab.run).unwrap().found.clone().unwrap();
     assert_eq!((found.split, found.differs.unwrap().step), (57, 58));
     does(&mut lab, &["press branch-0", "press branch-1"]);
     assert_eq!(lab.run.shown.branch(), "The \"other\" one");
     does(&mut lab, &["do switch \"The \\\"other\\\" one\" at 60"]);
-    assert_eq!(lab.run_task("delete 1"), BrowserEffect::Forget);
+    assert_eq!(task(&mut lab, "delete 1"), BrowserEffect::Forget);
     assert_eq!((lab.run.step(), names(&lab).len()), (57, 1));
     assert!(lab.sharing.branches.compared(&lab.run).is_none(), "it is about lines that are gone");
-    lab.run_task("undo");
+    task(&mut lab, "undo");
     assert_eq!((lab.run.step(), names(&lab).len(), &lab.sharing.branches.deleted), (60, 2, &None));
-    lab.run_task("branch here");
+    task(&mut lab, "branch here");
     assert_eq!(names(&lab).last().map(String::as_str), Some("here"));
-    assert_eq!(lab.run_task("delete 0"), BrowserEffect::Nothing);
-    for nonsense in
-        ["", "rename", "delete x", "compare 9 9", "undo", "copy", "copy link", "find", "xyz"]
-    {
-        lab.run_task(nonsense);
+    assert_eq!(task(&mut lab, "delete 0"), BrowserEffect::Nothing);
+    for impossible in ["compare 9 9", "undo", "delete 9"] {
+        task(&mut lab, impossible);
     }
     assert_eq!(names(&lab).len(), 3);
 }
@@ -170,7 +172,7 @@ fn lines_are_named_deleted_brought_back_and_compared() {
 fn a_long_line_is_searched_in_pieces() {
     let mut lab = lab();
     open(&mut lab, &ScenarioText::File("long".into(), format!("{SET_UP}step 2500\n")));
-    assert_eq!(lab.run_task("find vote"), BrowserEffect::GoOn);
+    assert_eq!(lab.sharing.search.find(&lab.run, "vote"), BrowserEffect::GoOn);
     let mut pieces = 1;
     while lab.sharing.search.go_on(&lab.run) == BrowserEffect::GoOn {
         pieces += 1;
@@ -191,20 +193,14 @@ fn an_address_is_asked_for_when_something_changed() {
         does(&mut lab, &[action]);
         assert!(lab.update_moment() && !lab.update_moment(), "{action}");
     }
-    let fragment = |lab: &mut LabState, link: Link| lab.addressed("https://example.org/", Ok(link));
-    let (link, _) = lab.link();
-    let (is_new, first) = fragment(&mut lab, link.clone()).unwrap();
-    assert!(!is_new && first.starts_with("#/lab/raft?k=1&b="), "{first}");
+    assert!(!lab.needs_new_entry());
+    lab.enter_branch();
     does(&mut lab, &["do switch main"]);
-    let (there, _) = lab.link();
-    assert!(fragment(&mut lab, there).unwrap().0, "another line is another entry");
-    let source = Some(Source::Packed(vec![7; 8_000]));
-    assert_eq!(fragment(&mut lab, Link { source, ..link }), None);
-    assert!(matches!(lab.sharing.address.text, Some(Err(_))));
+    assert!(lab.needs_new_entry(), "another branch is another entry");
+    lab.enter_branch();
     does(&mut lab, &["reset"]);
     assert!(lab.update_moment());
-    let (there, _) = lab.link();
-    assert!(fragment(&mut lab, there).unwrap().0, "the history before is one press of Back away");
+    assert!(lab.needs_new_entry(), "the earlier run is one press of Back away");
     does(&mut lab, &["play"]);
     assert!(!lab.update_moment(), "not while it plays");
     does(&mut lab, &["do crash A"]);
@@ -212,8 +208,7 @@ fn an_address_is_asked_for_when_something_changed() {
 }
 
 fn saved(lab: &mut LabState) -> (String, String) {
-    let BrowserEffect::Save(name, text) = lab.run_task("save") else { panic!("nothing is saved") };
-    (name, text)
+    (lab.file_name(), lab.file_text())
 }
 
 #[test]

@@ -17,7 +17,6 @@ pub mod still;
 mod stored;
 pub mod undecided;
 
-pub use crate::deprecated::find::*;
 pub use guesses::Credit;
 
 use crate::catalog::{self, about, find_protocol, own_rules};

@@ -10,9 +10,9 @@ mod coverage;
 pub mod file;
 #[cfg(not(target_arch = "wasm32"))]
 mod renamed;
-pub(crate) mod table;
+#[cfg(not(target_arch = "wasm32"))]
+mod table;
 
-pub use crate::deprecated::language::*;
 #[doc(hidden)]
 pub use quorarium_engine::translation::fill as fill_in;
 #[doc(hidden)]

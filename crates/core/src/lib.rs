@@ -21,7 +21,6 @@ pub mod compare;
 pub mod console;
 #[doc(hidden)]
 pub mod custom;
-mod deprecated;
 #[doc(hidden)]
 pub mod exercise;
 pub mod experiment;
@@ -60,7 +59,6 @@ pub mod text;
 #[doc(hidden)]
 pub mod trace;
 
-pub use crate::deprecated::root::*;
 #[doc(hidden)]
 pub use quorarium_engine::wording;
 pub use quorarium_engine::{fleet, machine, protocol, protocols, sim};

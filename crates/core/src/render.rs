@@ -9,7 +9,7 @@ pub(crate) mod layouts;
 pub(crate) mod marks;
 pub(crate) mod markup;
 pub(crate) mod parts;
-pub(crate) mod stills;
+pub mod stills;
 #[cfg(test)]
 pub(crate) mod test_support;
 
@@ -28,8 +28,6 @@ pub use parts::{partition, selection};
 #[doc(hidden)]
 pub use stills::flow;
 pub use stills::{mermaid, still};
-
-pub use crate::deprecated::render::*;
 
 use crate::protocol::epoch::Epoch;
 use std::fmt;

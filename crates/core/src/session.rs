@@ -3,7 +3,7 @@
 pub(crate) mod editing;
 pub(crate) mod explaining;
 pub(crate) mod exporting;
-pub(crate) mod opening;
+pub mod opening;
 pub(crate) mod pacing;
 pub(crate) mod past;
 pub(crate) mod reporting;
@@ -42,7 +42,6 @@ pub use showing::{falsified, partition, plain_contents, rule_titles};
 #[doc(hidden)]
 pub use warnings::dormant_rules;
 
-pub use crate::deprecated::session::*;
 use crate::protocol::command::Operation;
 use crate::protocol::design_choice::DesignChoice;
 use crate::protocol::inspect::Vocabulary;

@@ -195,14 +195,6 @@ impl Claim {
 type Findings = Vec<(Rule, Claim)>;
 
 impl Trace {
-    /// Records that the test has failed, unless the trace has its result.
-    #[deprecated(
-        note = "write an `end` event into the trace, so that every reader gets the same result"
-    )]
-    pub fn assume_failure(&mut self) {
-        self.passed.get_or_insert(false);
-    }
-
     fn majority(&self) -> usize {
         self.servers / 2 + 1
     }

@@ -5,7 +5,6 @@
 //! the overall architecture.
 #![forbid(unsafe_code)]
 
-mod deprecated;
 pub mod fleet;
 pub mod machine;
 #[warn(missing_docs)]

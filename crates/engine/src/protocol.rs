@@ -69,8 +69,6 @@ pub mod waiting;
 pub mod window;
 pub mod words;
 
-pub use crate::deprecated::protocol::*;
-
 use cluster::{Cluster, NodeId, NodeSet};
 use epoch::Epoch;
 use given::{GivenState, GivenWrite, Stated};
@@ -120,12 +118,6 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
     const CHANGEABLE_FIELDS: &'static [lies::Field] = &[];
     /// The rules whose facts [`Protocol::key_moment`] reads.
     const KEY_RULES: &'static [&'static rule::Rule] = &[];
-    /// The old name of [`Profile::member_roles`]. Overriding it has no effect.
-    #[deprecated(note = "use `PROFILE.member_roles`")]
-    const PARTS: &'static [cluster::MemberRole] = Self::PROFILE.member_roles;
-    /// The old name of [`Profile::workload`]. Overriding it has no effect.
-    #[deprecated(note = "use `PROFILE.workload`")]
-    const WORKLOAD: profile::Workload = Self::PROFILE.workload;
 
     /// The messages, by the paper's names.
     type Message: Message;

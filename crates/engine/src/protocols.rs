@@ -29,8 +29,6 @@ pub mod two_phase_commit_raft;
 
 pub mod pbft;
 
-pub use crate::deprecated::protocols::*;
-
 use crate::protocol::about::About;
 use crate::protocol::erased::{AnyProtocol, Erased};
 use crate::protocol::lies::Field;

@@ -12,8 +12,6 @@ use quorarium_core::link::figure::RestingStop;
 use quorarium_core::link::{Kind, Query};
 use quorarium_core::text::escaped;
 
-pub use crate::deprecated::web::snippets::*;
-
 /// A publishing tool.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tool {

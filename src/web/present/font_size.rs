@@ -22,20 +22,6 @@ pub fn fit(sentence: usize, reason: usize) -> usize {
     SIZES.iter().position(|sizes| height(sizes) <= HEIGHT).unwrap_or(SIZES.len() - 1)
 }
 
-/// The same for a question whose answers stand below it in two columns.
-#[deprecated(note = "a question now stands beside the picture, in one size")]
-pub fn fit_choices(ask: usize, choices: &[usize]) -> usize {
-    let height = |(large, small): &(u32, u32)| {
-        let (large, small) = (large * 7 / 10, *small);
-        let row = |row: &[usize]| {
-            let longest = row.iter().max().copied().unwrap_or_default() + 6;
-            lines(longest * 2, small) * small * 132 / 100 + 8
-        };
-        lines(ask, large) * large * 112 / 100 + choices.chunks(2).map(row).sum::<u32>() + 14
-    };
-    SIZES.iter().position(|sizes| height(sizes) <= HEIGHT).unwrap_or(SIZES.len() - 1)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -53,12 +39,6 @@ mod tests {
         let reason =
             "B's log (term 2, index 5) is at least as up to date as C's (2, 4). Raft §5.4.1";
         assert_eq!(SIZES[fit("C grants its vote to B.".len(), reason.len())], (76, 37));
-    }
-
-    #[test]
-    #[allow(deprecated)]
-    fn more_choices_never_get_a_larger_size() {
-        assert!(fit_choices(60, &[20, 20]) <= fit_choices(60, &[90, 90, 90, 90]));
     }
 
     #[test]

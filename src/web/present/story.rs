@@ -3,8 +3,6 @@
 #[cfg(any(test, target_arch = "wasm32"))]
 use quorarium_core::session::Session;
 
-pub use crate::deprecated::web::story::*;
-
 /// A story without its speaker notes, comments and checks, so that its link fits into a QR code.
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) fn for_audience(session: &Session) -> String {

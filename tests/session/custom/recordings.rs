@@ -8,7 +8,7 @@ use quorarium::session::open::open_scenario;
 use quorarium::session::recording::record;
 use quorarium::session::runner::run_scenario;
 use quorarium::web::action::UiAction;
-use quorarium::web::lab::sharing::ScenarioText;
+use quorarium::web::lab::state::sharing::ScenarioText;
 use quorarium::web::lab::state::{LabState, open_session};
 use std::rc::Rc;
 

@@ -9,7 +9,7 @@ use quorarium::link::Link;
 use quorarium::scenario::parse::{parse, parse_statement};
 use quorarium::session::Session;
 use quorarium::session::runner::run_scenario;
-use quorarium::web::lab::sharing::{BrowserEffect, ScenarioText};
+use quorarium::web::lab::state::sharing::{LabTask, ScenarioText};
 use quorarium::web::lab::state::{LabState, open_session};
 
 const RAFT: &str = include_str!("../../../content/exercises/raft.js");
@@ -187,11 +187,11 @@ fn the_lab_runs_code_from_a_link_only_after_a_click_and_saves_it_last() {
         let mut lab = lab();
         lab.open_text(&source, &Link { step: Some(1), ..Link::default() }, Vec::new());
         assert_eq!(lab.run.session().protocol(), "raft");
-        lab.run_task("run-code");
+        lab.run_lab_task(LabTask::RunCode);
         assert_eq!((lab.run.session().protocol(), lab.run.step()), ("custom", 1));
     }
     let mut lab = lab();
     lab.open_text(&ScenarioText::File("a.scenario".into(), text(4)), &Link::default(), Vec::new());
     let saved = text(4).replacen('\n', "\nseed 1\n", 1);
-    assert_eq!(lab.run_task("save"), BrowserEffect::Save("a.scenario".into(), saved));
+    assert_eq!((lab.file_name(), lab.file_text()), ("a.scenario".into(), saved));
 }

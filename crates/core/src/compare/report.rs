@@ -1,7 +1,5 @@
 //! A comparison as a table, with a row for each command and its cost in each column.
 
-pub use crate::deprecated::compare::*;
-
 use super::answer::finding;
 use super::{Comparison, Run, transaction};
 use crate::language::{lookup, msg, tr};

@@ -1,5 +1,4 @@
-//! Pattern matching on finished English sentences. The page does not use it: it converts the language files of earlier releases,
-//! and it backs the deprecated `language::Table`.
+//! Pattern matching on finished English sentences. The page does not use it: it converts the language files of earlier releases.
 //!
 //! In a row such as `"{me} keeps {command}." = "{me} behält {command}."`, a placeholder matches a phrase that has its own row, a
 //! name, a number or a command. It matches nothing else, so that no sentence is half English.

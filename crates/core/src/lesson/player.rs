@@ -34,7 +34,6 @@ use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse_statement;
 use crate::scenario::statement::Statement;
 use crate::session::Session;
-/// Deprecated: use [`crate::session::Simulation`]. The compiler cannot warn about a trait's alias.
 pub use crate::session::Simulation;
 use crate::session::past::bookmark::{Bookmark, BranchPoint};
 use crate::session::running::fleet::FleetSession;

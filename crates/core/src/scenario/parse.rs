@@ -1,7 +1,5 @@
 //! Parses a scenario line by line, and reports every bad line with its position.
 
-pub use crate::deprecated::scenario::parse::*;
-
 use super::drawing::Naming;
 use super::grammar;
 use super::invitation::{self, Invitation};

@@ -1,7 +1,5 @@
 //! Words: names that remember their column, what may be a name, and what a mistyped word probably meant.
 
-pub use crate::deprecated::scenario::word::*;
-
 /// The parser's only import from a higher layer, which holds nothing but tables of words.
 pub(super) use crate::catalog::words as declared;
 

@@ -5,8 +5,6 @@
 //! after it is committed, and [`Service::read`] once the leader has confirmed its leadership. On every other node the
 //! process is a program, which only sends messages.
 
-pub use crate::deprecated::contract::*;
-
 use super::layer::{Node, Parts};
 use crate::protocol::about::About;
 use crate::protocol::cluster::{ClientId, Cluster, NodeId, NodeSet};

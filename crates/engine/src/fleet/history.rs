@@ -4,7 +4,6 @@
 use super::descriptor::{Descriptor, RangeId};
 use super::range::Replica;
 use super::{Fleet, STORES_MAX, StoreId, StoreSet};
-pub use crate::deprecated::fleet_history::*;
 use crate::protocol::Protocol;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::rule::Rule;

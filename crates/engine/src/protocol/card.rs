@@ -25,9 +25,6 @@ pub struct Card {
     pub is_heartbeat: bool,
     /// The nodes whose signatures the message carries as proof.
     pub signers: NodeSet,
-    /// Has no effect.
-    #[deprecated(note = "a card always shows its name")]
-    pub keeps_name: bool,
     /// The words on the token, if it shows something other than its first entry.
     pub label: String,
     /// True if a message that is not a reply reports a value that its receiver compares with others.

@@ -6,7 +6,6 @@
 mod node;
 mod values;
 
-pub use crate::deprecated::erased::*;
 pub use node::{AnyNode, Input, Step};
 pub use values::{AnyGhost, AnyMessage, AnyStable};
 

@@ -3,8 +3,6 @@
 //! Each protocol has an ordered list of headlines, and the first whose condition holds is shown above the picture until
 //! that condition ends. A headline has at most ten words, and states facts instead of motives.
 
-pub use crate::deprecated::headline::*;
-
 use super::Protocol;
 use super::assertion::{Assertion, claims};
 use super::cluster::{ClientId, Cluster, NodeId, NodeSet};
@@ -436,12 +434,6 @@ impl<'a, P: Protocol> Present<'a, P> {
     /// True if this node cannot reach any other node.
     pub fn is_alone(&self, node: NodeId) -> bool {
         self.cluster().size() > 1 && self.hearers(node).len() == 1
-    }
-
-    /// True if this node can reach a majority of the voters.
-    #[deprecated(note = "a quorum need not be a majority")]
-    pub fn reaches_majority(&self, node: NodeId) -> bool {
-        self.reaches(node, self.voters().len() / 2 + 1)
     }
 
     /// True if this node can reach this many voters, including itself.

@@ -65,5 +65,4 @@ pub mod rules;
 pub mod slots;
 mod theorems;
 
-pub use crate::deprecated::multi_paxos::*;
 pub use node::MultiPaxos;

@@ -60,5 +60,4 @@ mod rounds;
 pub mod rules;
 mod theorems;
 
-pub use crate::deprecated::paxos::*;
 pub use node::Paxos;

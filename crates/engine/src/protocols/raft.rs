@@ -66,5 +66,4 @@ pub mod snapshot;
 mod theorems;
 pub mod transfer;
 
-pub use crate::deprecated::raft::*;
 pub use node::Raft;

@@ -29,5 +29,4 @@ mod questions;
 pub mod rules;
 mod theorems;
 
-pub use crate::deprecated::register::*;
 pub use node::Register;

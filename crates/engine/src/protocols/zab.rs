@@ -66,5 +66,4 @@ pub mod vote;
 mod zookeeper_follower;
 mod zookeeper_leader;
 
-pub use crate::deprecated::zab::*;
 pub use node::Zab;

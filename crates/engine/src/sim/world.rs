@@ -38,7 +38,6 @@ use super::local::Locals;
 use super::network::{self, Body, CLIENT_KINDS, Endpoint, Links, NetworkOptions, Packet};
 use super::observer::Observer;
 use super::random::{Source, Streams};
-pub use crate::deprecated::world::*;
 use crate::machine::key_value::KeyValue;
 use crate::protocol::clock::{Clock, PendingTimer};
 use crate::protocol::cluster::{ClientId, Cluster, NodeId, NodeSet};

@@ -68,7 +68,6 @@ const RULES: &[(&str, &[Job], &[Rust])] = &[
     ("content/exercises/", &[Job::Data(Data::Exercises)], &[]),
     ("content/python/", &[], &[]),
     ("crates/xtask/", &[], &[]),
-    ("src/deprecated", &[], &[Rust::WebApp]),
     ("src/web", &[], &[Rust::WebApp]),
     ("src/cli", &[], &[Rust::Generator]),
     ("crates/core/src/static_pages", &[], &[Rust::Generator]),

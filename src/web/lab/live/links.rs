@@ -129,7 +129,6 @@ pub fn visit(
     if link.is_dark.is_some() {
         set_theme(link.is_dark);
     }
-    state.sharing.address.revision += 1;
     state.sharing.followed = Some(link.clone());
     if let Some(source) = link.source.clone() {
         state.sharing.is_opening = true;

@@ -30,7 +30,7 @@ use search::Search;
 
 commands! {
     /// The commands of the lab's own sheets. Branches are given by their index.
-    pub(crate) enum LabTask: "lab" {
+    pub enum LabTask: "lab" {
         CopyScenario = "copy line",
         CopyAllBranches = "copy whole",
         CopyBlock = "copy block",
@@ -66,8 +66,6 @@ pub struct Sharing {
     pub from_lesson: Option<FromLesson>,
     /// The address of the page that the run was opened from.
     pub from: Option<String>,
-    /// The URL that the deprecated `run_task` copies instead of a link to the run.
-    pub host_address: Option<String>,
     /// The preset or file that the run was loaded from.
     pub origin: Option<Origin>,
     /// The branch on which that text ends, which decides the story that it tells.
@@ -80,8 +78,6 @@ pub struct Sharing {
     pub followed: Option<Link>,
     /// The notice about what was opened.
     pub notice: String,
-    /// The whole run as scenario text, once the deprecated `run_task` has asked for it.
-    pub text: Option<String>,
     /// The outcome of the last action in a sheet.
     pub outcome: String,
     /// The link to the current step.
@@ -140,7 +136,6 @@ impl Sharing {
             lacks_story_buttons: self.lacks_story_buttons,
             from_lesson: self.from_lesson.take(),
             from: self.from.take(),
-            host_address: self.host_address.take(),
             address: self.address.of_another_history(),
             ..Sharing::default()
         }
@@ -156,7 +151,7 @@ impl Sharing {
 
 impl LabState {
     /// Carries out a command of a sheet, and returns the part of it that only the browser can do.
-    pub(crate) fn run_lab_task(&mut self, task: LabTask) -> BrowserEffect {
+    pub fn run_lab_task(&mut self, task: LabTask) -> BrowserEffect {
         self.refusal.clear();
         self.sharing.outcome.clear();
         let session = self.run.session();
@@ -231,7 +226,7 @@ impl LabState {
     }
 
     /// The whole run as scenario text, with its seed. The author's original text is kept where possible.
-    pub(crate) fn file_text(&self) -> String {
+    pub fn file_text(&self) -> String {
         let session = self.run.session();
         let kept = self.sharing.origin.as_ref().and_then(|it| session.continued(&it.written));
         session.with_seed(kept.unwrap_or_else(|| session.to_whole_scenario()))

@@ -1,16 +1,10 @@
 //! Draws the outlines around a ring's voters.
 
-use super::ring::RING;
-use super::stage::Stage;
 use crate::render::marks::quorum;
 use crate::render::parts::key::voters::{class, outlines, words};
 use crate::render::parts::layout::{Layout, count};
 use crate::render::{Form, Point, Shape};
 use crate::session::showing::scene::Scene;
-
-/// The stage of a cluster whose members change.
-#[deprecated(note = "`RING` draws membership changes too")]
-pub static MEMBERS: Stage = Stage { ..RING };
 
 /// The distance from a node's timer to the first outline, and from one outline to the next.
 const FIRST_GAP: i32 = 10;

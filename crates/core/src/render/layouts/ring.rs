@@ -29,10 +29,6 @@ pub static RING: Stage = Stage {
     has_members_on_the_right: false,
 };
 
-/// The least width with room for a large count.
-#[deprecated(note = "no layout depends on this constant any more")]
-pub const WIDE: u32 = 1_100;
-
 /// The least and the greatest radius of a node.
 const SMALLEST: i32 = 110;
 const LARGEST: i32 = 480;

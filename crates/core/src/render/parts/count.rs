@@ -1,8 +1,6 @@
 //! What a ring counts: its tally, a sign in the row of each node that has replied, and the words
 //! that describe a count.
 
-pub use crate::deprecated::count::*;
-
 use super::font::wrap_where;
 use super::layout::{Beside, Layout, Rows};
 use super::sign::{self, Sign};

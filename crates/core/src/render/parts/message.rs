@@ -15,7 +15,6 @@ mod tests;
 pub(in crate::render) mod token;
 mod words;
 
-pub use crate::deprecated::message::*;
 pub(in crate::render) use card::tail;
 
 use super::layout::Layout;

@@ -199,13 +199,6 @@ pub fn latest_view(node: &NodeScene) -> Option<&NodeView> {
     node.latest_view()
 }
 
-/// The width of the widest badge.
-#[deprecated(note = "no layout depends on this width any more")]
-pub fn badge_width(scene: &Scene) -> i32 {
-    let badges = scene.nodes.iter().filter_map(latest_view).map(|view| half_badge(&view.badge));
-    2 * badges.fold(half_badge(scene.vocabulary.sample), i32::max)
-}
-
 fn half_badge(text: &str) -> i32 {
     68 + Font::CODE.width(text) / 2
 }

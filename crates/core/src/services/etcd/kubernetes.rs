@@ -25,7 +25,6 @@ pub(super) use controllers::EVICTION;
 pub use kubectl::Kubectl;
 pub use rules::RULES;
 
-pub use crate::deprecated::kubernetes::*;
 use crate::language::{msg, tr};
 use crate::protocol::service::Program;
 

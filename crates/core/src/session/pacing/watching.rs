@@ -9,8 +9,6 @@ use crate::sim::event::EventKind;
 use crate::sim::history::Record;
 use std::ops::Range;
 
-pub use crate::deprecated::watching::*;
-
 /// How long a message travels to its waiting place, in real milliseconds. Other things that the reader
 /// must be able to follow last this long too.
 #[doc(hidden)]

@@ -37,14 +37,8 @@ struct Final<'s> {
     warnings: Vec<Warning>,
 }
 
-/// The last line of `--json` for a scenario without warnings.
-#[deprecated(note = "use `final_json_with`")]
-pub fn final_json(state: &State) -> String {
-    final_json_with(state, &[])
-}
-
 /// The last line of `--json`.
-pub fn final_json_with(state: &State, warnings: &[Diagnostic]) -> String {
+pub fn final_json(state: &State, warnings: &[Diagnostic]) -> String {
     let warnings = warnings.iter().filter(|it| !it.is_misleading()).map(Warning::from).collect();
     // Printing fails only for a table with a key that is no text, and there is none.
     serde_json::to_string(&Final { r#final: true, state, warnings }).unwrap_or_default()
@@ -55,7 +49,7 @@ impl Outcome {
     pub fn json(&self) -> String {
         let steps = self.steps.iter().flat_map(serde_json::to_string);
         steps
-            .chain(self.end.as_deref().map(|state| final_json_with(state, &self.warnings)))
+            .chain(self.end.as_deref().map(|state| final_json(state, &self.warnings)))
             .fold(String::new(), |all, line| all + &line + "\n")
     }
 }

@@ -3,7 +3,6 @@
 use super::node::{MultiPaxos, Persistent, Role};
 use super::quorums::election_quorum;
 use super::slots::{Decree, Slots, Vote};
-pub use crate::deprecated::inspect::multi_paxos::*;
 use crate::protocol::cluster::Cluster;
 use crate::protocol::command::Command;
 use crate::protocol::given::HOLES;

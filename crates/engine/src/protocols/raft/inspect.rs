@@ -7,7 +7,6 @@ use super::given::parse_log;
 use super::log::{Entry, Log, Position};
 use super::node::{Persistent, Raft, Role};
 use super::snapshot::Snapshot;
-pub use crate::deprecated::inspect::raft::*;
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::command::{Command, Operation, written};
 use crate::protocol::digest::{Digest, Extension, UNUSED};

@@ -2,7 +2,6 @@
 
 use super::message::Stamp;
 use super::node::{Persistent, Register};
-pub use crate::deprecated::inspect::register::*;
 use crate::protocol::cluster::Cluster;
 use crate::protocol::command::Command;
 use crate::protocol::inspect::{Glyph, Inspect, NodeView};

@@ -5,7 +5,6 @@ use super::history::Transaction;
 use super::node::{Persistent, Zab};
 use super::state::{Leading, Phase, Role};
 use super::vote::Vote;
-pub use crate::deprecated::inspect::zab::*;
 use crate::protocol::cluster::Cluster;
 use crate::protocol::inspect::{
     DisplayList, Glyph, Inspect, LogCell, NodeView, PhaseState, PhaseView, Variable,

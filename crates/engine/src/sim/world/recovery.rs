@@ -33,12 +33,6 @@ struct RecoveryPoint {
 }
 
 impl World {
-    /// True if there is a backup to restore.
-    #[deprecated(note = "use `check_backup(None)`")]
-    pub fn has_backup(&self) -> bool {
-        !self.operator.backups.is_empty()
-    }
-
     /// Returns the reason if there is no backup with this name or, without a name, no backup at all.
     pub fn check_backup(&self, name: Option<&str>) -> Result<(), String> {
         self.backup(name).map(drop)

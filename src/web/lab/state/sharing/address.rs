@@ -19,10 +19,6 @@ pub struct Address {
     is_in_lab: bool,
     /// The URL or an error message, or `None` while the URL is being built.
     pub text: Option<Result<String, &'static str>>,
-    /// Counts the changes that affect the URL, so that the deprecated tasks can discard work for an older revision.
-    pub revision: u64,
-    /// True if the deprecated `run_task` was asked to copy the URL before it was ready.
-    pub(crate) is_awaited: bool,
     /// What the last URL lacked, as a sentence for the author of a story. It stays while the next URL is being built.
     pub shortcoming: Option<&'static str>,
     /// The branch that the last URL pointed to.
@@ -79,7 +75,6 @@ impl LabState {
             return false;
         }
         address.moment = moment;
-        address.revision += 1;
         address.text = None;
         self.sharing.outcome.clear();
         true
@@ -178,14 +173,14 @@ impl LabState {
     }
 
     /// True if the address bar shows another branch or another run, which the browser's Back button should return to.
-    pub(crate) fn needs_new_entry(&self) -> bool {
+    pub fn needs_new_entry(&self) -> bool {
         let address = &self.sharing.address;
         address.branch.as_ref().is_some_and(|shown| shown != self.run.shown.branch())
             || (self.is_story_in_lab() && !address.is_in_lab)
     }
 
     /// Records that the address bar shows the current branch.
-    pub(crate) fn enter_branch(&mut self) {
+    pub fn enter_branch(&mut self) {
         self.sharing.address.branch = Some(self.run.shown.branch().to_string());
         self.sharing.address.is_in_lab = self.is_story_in_lab();
     }

@@ -53,7 +53,7 @@ fn stops(lab: &LabState) -> Vec<(u64, String, String)> {
 /// The labs that the link and the saved file open.
 fn copies(lab: &mut LabState) -> [LabState; 2] {
     let (link, packed) = lab.link();
-    let BrowserEffect::Save(_, saved) = lab.run_task("save") else { panic!("nothing was saved") };
+    let saved = lab.file_text();
     [opened(&ScenarioText::Packed(packed.unwrap()), &link), file(&saved)]
 }
 
@@ -175,7 +175,7 @@ fn a_file_without_a_seed_shows_seed_1() {
     let mut lab = file("cluster raft 3\nstep 3\n");
     let seeded = "cluster raft 3\nseed 1\nstep 3\n";
     assert_eq!(text(&mut lab), seeded);
-    assert_eq!(lab.run_task("save"), BrowserEffect::Save("monday.scenario".into(), seeded.into()));
+    assert_eq!((lab.file_name(), lab.file_text()), ("monday.scenario".into(), seeded.into()));
     send(&mut lab, Command::Run("cluster raft 3\nstep 4\n".into()));
     assert_eq!(text(&mut lab), "cluster raft 3\nstep 4\n", "typed text is never rewritten");
 }
