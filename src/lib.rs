@@ -78,5 +78,4 @@ mod sweep;
 
 pub use quorarium_core::*;
 
-#[doc(hidden)]
 pub mod class_list;

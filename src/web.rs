@@ -3,27 +3,17 @@
 //! A page is drawn from its state, and its buttons name their action in a `data-do` attribute. Code that needs no DOM is
 //! also compiled and tested natively. `docs/architecture.md` describes the layers.
 //!
-//! `start` is the only entry point. The modules are hidden, so that their new items do not become part of the public API.
+//! `start` is the only entry point. The public modules are those that the command line or the tests use.
 
-#[doc(hidden)]
 pub mod action;
-#[doc(hidden)]
 pub mod crash;
-#[doc(hidden)]
 pub mod embed;
-#[doc(hidden)]
 pub mod icons;
-#[doc(hidden)]
 pub mod keys;
-#[doc(hidden)]
 pub mod lab;
-#[doc(hidden)]
 pub mod pace;
-#[doc(hidden)]
 pub mod present;
-#[doc(hidden)]
 pub mod start_cluster;
-#[doc(hidden)]
 pub mod studio;
 
 #[cfg(target_arch = "wasm32")]
@@ -31,7 +21,6 @@ mod app;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod browser;
 #[cfg(target_arch = "wasm32")]
-#[doc(hidden)]
 pub mod compare;
 #[cfg(target_arch = "wasm32")]
 mod dom_events;

@@ -28,8 +28,7 @@ fn the_static_pictures_of_every_lesson_are_unchanged() {
 #[test]
 #[ignore = "takes long: cargo xtask test --only slow"]
 fn the_slides_of_every_lecture_are_unchanged() {
-    let mut options = Options::default();
-    (options.is_slides, options.has_notes, options.has_answers) = (true, true, true);
+    let options = Options { is_slides: true, has_notes: true, has_answers: true };
     let lectures = LECTURES.iter().map(|lecture| {
         let slides = Handout::of(open(lecture.text)).unwrap().html(options);
         (format!("{}/{}", lecture.protocol, lecture.name), Digest::of(&slides))

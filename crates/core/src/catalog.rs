@@ -1,10 +1,7 @@
 //! Everything that has a lab, by name: the protocols, and the services on top of them.
 
-#[doc(hidden)]
 pub mod about;
-#[doc(hidden)]
 pub mod custom;
-#[doc(hidden)]
 pub mod words;
 
 pub use custom::is_custom;

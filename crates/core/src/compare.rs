@@ -21,7 +21,6 @@
 //! an action that would leave the clocks different is rejected. A column's session may be at any step, and [`Run::step_at`]
 //! gives the step for an instant.
 
-#[doc(hidden)]
 pub mod answer;
 mod column;
 pub mod picture;
@@ -29,9 +28,7 @@ mod presets;
 pub mod report;
 pub mod still;
 pub mod timeline;
-#[doc(hidden)]
 pub mod transaction;
-#[doc(hidden)]
 pub mod uptime;
 
 pub use presets::{COMPARISONS, ComparisonPreset, find_comparison};
@@ -105,13 +102,10 @@ pub struct Run {
     /// The outcome of the watched command, if the protocol commits commands.
     pub fate: Option<CommandOutcome>,
     /// The periods in which its nodes acted as the leader.
-    #[doc(hidden)]
     pub leaderships: Vec<Leadership>,
     /// The states of its transaction, if it has one.
-    #[doc(hidden)]
     pub locks: Vec<transaction::Period>,
     /// If its protocol has no leaders, the number of nodes that are up from each instant on.
-    #[doc(hidden)]
     pub uptime: Vec<(Micros, usize)>,
 }
 
@@ -290,7 +284,6 @@ impl Comparison {
 }
 
 /// The session of the first column that fails at or before a line, as it is at that failure.
-#[doc(hidden)]
 pub fn failed_column(text: &str, line: u32) -> Option<Session> {
     let scenario = parse(text).ok()?;
     for column in column::columns(&scenario).ok()? {

@@ -37,7 +37,6 @@ use std::ops::RangeInclusive;
 pub const EXPERIMENTS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/experiments.rs"));
 
 /// The name and the title of each built-in experiment.
-#[doc(hidden)]
 pub const TITLES: &[(&str, &str)] =
     include!(concat!(env!("OUT_DIR"), "/lists/experiment_titles.rs"));
 

@@ -7,10 +7,8 @@
 
 pub mod counterexample;
 mod guesses;
-#[doc(hidden)]
 pub mod inquiry;
 pub(crate) mod random_runs;
-#[doc(hidden)]
 pub mod reach;
 pub mod search;
 pub mod still;
@@ -30,7 +28,6 @@ use crate::sim::swarm::{ByHand, Failure};
 pub const ADVERSARY: &str = "adversary";
 
 /// The value of `rule` in an address that leaves all rules on.
-#[doc(hidden)]
 pub const NO_RULE: &str = "none";
 
 /// The URL fragment of the search for a rule, or of the adversary's page.
@@ -49,7 +46,6 @@ pub fn is_known(name: &str) -> bool {
 }
 
 /// Every safety rule with the name of a protocol that has it. Unlike [`Case::all`], it needs no protocol's code.
-#[doc(hidden)]
 pub fn listed_rules() -> impl Iterator<Item = (&'static str, &'static RuleRow)> {
     let tables = about::rules().iter();
     let all = tables.flat_map(|(protocol, rows)| rows.iter().map(move |row| (protocol, row)));
@@ -127,7 +123,6 @@ impl Case {
     }
 
     /// The URL fragment of its page.
-    #[doc(hidden)]
     pub fn address(&self) -> String {
         format!("#/find/{}?rule={}", self.protocol.profile().name, self.rule.id)
     }

@@ -22,7 +22,6 @@ pub const STYLE: &str = style_sheets!("handout.css");
 
 /// What is printed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Options {
     /// True if each stop gets a landscape page of its own.
     pub is_slides: bool,

@@ -13,9 +13,7 @@ mod renamed;
 #[cfg(not(target_arch = "wasm32"))]
 mod table;
 
-#[doc(hidden)]
 pub use quorarium_engine::translation::fill as fill_in;
-#[doc(hidden)]
 pub use quorarium_engine::translation::{
     DisplayNames, NameScope, displayed, in_english, is_translating, lookup, msg, tr,
 };
@@ -30,7 +28,6 @@ pub const ENGLISH: &str = "en";
 pub const LANGUAGES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lists/languages.rs"));
 
 /// The tag of each language whose file has an `offer`, with that line. The start page shows it without fetching the file.
-#[doc(hidden)]
 pub const OFFERS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lists/offers.rs"));
 
 /// The key under which a compiled language lists the subjects that it covers, separated by spaces.
@@ -43,7 +40,6 @@ thread_local! {
     /// The rows of the installed language, sorted by their English text.
     static ROWS: Cell<&'static [(&'static str, &'static str)]> = const { Cell::new(&[]) };
     /// Searches those rows, whether or not the current page is translated.
-    #[doc(hidden)]
     pub static INSTALLED: Cell<Find> = const { Cell::new(|_| None) };
 }
 
@@ -57,7 +53,6 @@ pub fn is_tag(text: &str) -> bool {
 /// Loads a compiled language file for this thread, and returns false if the bytes are not one.
 ///
 /// The rows are never freed, because translations are `&'static str` like the literals that they replace.
-#[doc(hidden)]
 pub fn install(compiled: &[u8]) -> bool {
     let Ok(rows) = postcard::from_bytes::<Vec<_>>(compiled.to_vec().leak()) else { return false };
     ROWS.set(rows.leak());
@@ -70,7 +65,6 @@ pub fn install(compiled: &[u8]) -> bool {
 
 /// Turns translation on if the installed language covers the interface and all these subjects, and otherwise turns it off.
 /// A subject is the name of a protocol or a service, or the section of a page such as `compare-page`.
-#[doc(hidden)]
 pub fn translate_if_covered(subjects: &[&str]) -> bool {
     let find = INSTALLED.get();
     let covers =
@@ -81,7 +75,6 @@ pub fn translate_if_covered(subjects: &[&str]) -> bool {
 
 /// Turns the installed language off until the next call of [`translate_if_covered`].
 #[cfg(target_arch = "wasm32")]
-#[doc(hidden)]
 pub fn stop_translating() {
     FIND.set(None);
 }

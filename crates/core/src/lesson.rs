@@ -16,37 +16,30 @@ pub mod collection;
 pub mod compile;
 mod control;
 pub mod course;
-#[doc(hidden)]
 pub mod exercise;
 mod format_1;
 mod format_4;
-#[doc(hidden)]
 pub mod map;
 #[cfg(not(target_arch = "wasm32"))]
 mod markdown;
-#[doc(hidden)]
 pub mod overview;
-#[doc(hidden)]
 pub mod passage;
 pub mod path;
 mod picture;
 pub mod player;
 pub mod progress;
 pub mod prose;
-#[doc(hidden)]
 pub mod reading;
 mod slider;
 pub mod solution;
 mod style;
 
 pub use control::Control;
-#[doc(hidden)]
 pub use exercise::Exercise;
 pub use overview::Overview;
 pub use picture::Picture;
 pub use slider::{Slider, SliderValue};
 pub use style::Layout;
-#[doc(hidden)]
 pub use style::Style;
 
 use crate::scenario::parse::{first_word, parse};
@@ -130,7 +123,6 @@ impl Part {
     }
 
     /// Its exercise, if it has one. Its other blocks are then prose, notes and the summary.
-    #[doc(hidden)]
     pub fn exercise(&self) -> Option<&Exercise> {
         self.blocks.iter().find_map(|block| match block {
             Block::Exercise(exercise) => Some(&**exercise),
@@ -139,19 +131,16 @@ impl Part {
     }
 
     /// True if its picture shows the latency breakdown at some point.
-    #[doc(hidden)]
     pub fn shows_latency(&self) -> bool {
         self.blocks.iter().any(Block::shows_latency)
     }
 
     /// True if its picture shows the clients' history at some point.
-    #[doc(hidden)]
     pub fn shows_history(&self) -> bool {
         self.blocks.iter().any(|block| matches!(block, Block::Picture(it) if it.shows_history()))
     }
 
     /// The name of its diagram, if it has one.
-    #[doc(hidden)]
     pub fn diagram(&self) -> Option<&str> {
         self.blocks.iter().find_map(|block| match block {
             Block::Diagram(name) => Some(&**name),
@@ -160,7 +149,6 @@ impl Part {
     }
 
     /// The buttons below its picture, or `None` if it has no row of buttons.
-    #[doc(hidden)]
     pub fn controls(&self) -> Option<&[Control]> {
         let chosen = self.blocks.iter().find_map(|block| match block {
             Block::Controls(controls) => Some(&controls[..]),
@@ -314,7 +302,6 @@ impl Block {
     }
 
     /// True if it only affects the picture, the controls or the lecturer's notes, and adds nothing to the text.
-    #[doc(hidden)]
     pub fn is_setting(&self) -> bool {
         use Block::{Controls, Headline, Layout, Note, Overview, Picture, Quorums, Turn};
         matches!(self, Picture(_) | Quorums | Headline(_) | Note(_))
@@ -453,7 +440,6 @@ impl Lesson {
     }
 
     /// Decodes only the formats that can hold an exercise, because Write a node needs no other.
-    #[doc(hidden)]
     pub fn from_current_format(bytes: &[u8]) -> Result<Lesson, DecodeError> {
         match bytes.strip_prefix(MARK) {
             // Formats 6 to 9 only added kinds of blocks and of details.

@@ -3,12 +3,10 @@
 //! The parameter `s` holds the format version `1`, followed by the scenario text as raw deflate in base64url. The page
 //! compresses and decompresses the text with the browser's CompressionStream.
 
-#[doc(hidden)]
 pub mod figure;
 mod kind;
 pub mod lesson_source;
 mod query;
-#[doc(hidden)]
 pub mod ready;
 pub mod route;
 mod view;
@@ -17,7 +15,6 @@ pub use kind::Kind;
 pub(crate) use query::percent_encode;
 pub use query::{Parameter, Query};
 pub use view::View;
-#[doc(hidden)]
 pub use view::names;
 
 use crate::language::tr;
@@ -84,7 +81,6 @@ pub enum Source {
 }
 
 /// The parameters with which a lab's address asks "Can this happen?". They are not part of the [`Link`] to the run.
-#[doc(hidden)]
 pub const QUESTION_PARAMETERS: [&str; 4] = ["ask", "bounds", "deeper", "start"];
 
 impl Link {
@@ -97,7 +93,6 @@ impl Link {
 
     /// The scenario that the link carries, read without a browser.
     #[cfg(not(target_arch = "wasm32"))]
-    #[doc(hidden)]
     pub fn unpacked(&self) -> Option<String> {
         let Some(Source::Packed(bytes)) = &self.source else { return None };
         String::from_utf8(miniz_oxide::inflate::decompress_to_vec_with_limit(bytes, TEXT_MAX).ok()?)
@@ -223,7 +218,6 @@ impl Link {
 
     /// The address of this link at a path, or `None` if the URL that begins with `page` would be too long. The way back to
     /// another page is left out if only that makes it too long.
-    #[doc(hidden)]
     pub fn address(mut self, page: &str, path: &str) -> Option<String> {
         let address = self.query().address(path);
         match page.len() + address.len() <= LINK_MAX {

@@ -5,7 +5,6 @@
 ///
 /// The calling crate's build script sets `QUORARIUM_STYLES` to the folder of the minified files.
 #[cfg(not(feature = "live"))]
-#[doc(hidden)]
 #[macro_export]
 macro_rules! style_sheets {
     ($($name:literal),+) => {
@@ -15,7 +14,6 @@ macro_rules! style_sheets {
 
 /// The same, with comments that mark where each file begins and ends.
 #[cfg(feature = "live")]
-#[doc(hidden)]
 #[macro_export]
 macro_rules! style_sheets {
     ($($name:literal),+) => {

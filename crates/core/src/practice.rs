@@ -93,7 +93,6 @@ pub struct Family {
 impl Family {
     /// True if the problem for a seed needs more than the family's lesson teaches. Its link works, but the page does not
     /// pick it. This runs no protocol.
-    #[doc(hidden)]
     pub fn is_advanced(&self, seed: u32) -> bool {
         self.is_advanced.is_some_and(|it| it(&mut Random::named(self.id, seed)))
     }

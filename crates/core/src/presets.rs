@@ -9,7 +9,6 @@ use crate::live::current_text;
 use crate::scenario::parse::parse_statement;
 use crate::scenario::statement::AnnotationKind;
 
-#[doc(hidden)]
 pub use lectures::{LECTURE_CARDS, LECTURES, LectureCard};
 
 /// A scenario with a name, as links and the page's list of presets open it.
@@ -27,12 +26,10 @@ pub struct Preset {
 pub static PRESETS: &[Preset] = include!(concat!(env!("OUT_DIR"), "/lists/presets.rs"));
 
 /// The protocol, the English heading and the scenarios of each topic.
-#[doc(hidden)]
 pub static TOPICS: &[(&str, &str, &[&str])] =
     include!(concat!(env!("OUT_DIR"), "/lists/scenario_topics.rs"));
 
 /// The scenarios that newer ones have replaced. No list offers them, but their names still open the same runs.
-#[doc(hidden)]
 pub static UNLISTED: &[Preset] = include!(concat!(env!("OUT_DIR"), "/lists/unlisted.rs"));
 
 static NAMES: [(&str, &str); PRESETS.len()] = without_texts(PRESETS);
@@ -50,14 +47,12 @@ const fn without_texts<const N: usize>(presets: &[Preset]) -> [(&'static str, &'
 }
 
 /// True if a scenario has this name, whether it is listed or not.
-#[doc(hidden)]
 pub fn exists(protocol: &str, name: &str) -> bool {
     let lists: [&[_]; 3] = [&NAMES, &UNLISTED_NAMES, &LECTURE_NAMES];
     lists.iter().any(|list| list.contains(&(protocol, name)))
 }
 
 /// Every scenario of the labs, including the unlisted ones and the lectures.
-#[doc(hidden)]
 pub fn all() -> impl Iterator<Item = &'static Preset> {
     PRESETS.iter().chain(UNLISTED).chain(LECTURES)
 }
@@ -94,7 +89,6 @@ impl Preset {
     }
 
     /// The text, with any edits that the development server has seen.
-    #[doc(hidden)]
     pub fn current_text(&self) -> &'static str {
         let Preset { protocol, name, text } = self;
         current_text(text, || format!("content/scenarios/{protocol}/{name}.scenario"))

@@ -14,18 +14,14 @@ pub mod stills;
 pub(crate) mod test_support;
 
 // These are the public paths of the rooms' modules. Code in this crate names the room too.
-#[doc(hidden)]
 pub use charts::{client_history, diagram};
 pub use charts::{fleet, undecided};
 pub use layouts::{ballots, etcd, members, recipes, ring, space_time, stage, timeline};
-#[doc(hidden)]
 pub use layouts::{description, invitation, plain, roll_call};
 pub use marks::{consequences, emphasis, quorum};
 pub use markup::{stylesheet, svg};
 pub use parts::{count, layout, message, node, rows, target};
-#[doc(hidden)]
 pub use parts::{partition, selection};
-#[doc(hidden)]
 pub use stills::flow;
 pub use stills::{mermaid, still};
 
@@ -191,7 +187,6 @@ impl Shape {
     }
 
     /// Keeps only the visible parts of a shape, dropping click areas, focus rings and screen reader labels.
-    #[doc(hidden)]
     pub fn inert(mut self) -> Option<Shape> {
         if ["hit", "focusring"].contains(&&*self.class) {
             return None;

@@ -68,27 +68,22 @@
 pub mod command;
 pub mod condition;
 pub mod diagnostic;
-#[doc(hidden)]
 pub mod drawing;
 pub mod evaluate;
 pub(crate) mod grammar;
-#[doc(hidden)]
 pub mod invitation;
 mod notation;
 pub mod number;
 pub mod parse;
 pub(crate) mod pasted;
 pub mod phrase;
-#[doc(hidden)]
 pub mod picture_parts;
 pub mod recovery;
 pub mod section;
 pub(crate) mod spelling;
 pub mod statement;
-#[doc(hidden)]
 pub mod subject;
 pub(crate) mod token;
-#[doc(hidden)]
 pub mod unquoted;
 mod values;
 pub(crate) mod vocabulary;

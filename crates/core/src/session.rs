@@ -10,36 +10,26 @@ pub(crate) mod reporting;
 pub(crate) mod resolving;
 pub(crate) mod running;
 pub(crate) mod showing;
-#[doc(hidden)]
 pub mod warnings;
 
 // These are the public paths of the rooms' modules. Code in this crate names the room too.
-#[doc(hidden)]
 pub use editing::{picture_form, reader, script};
 pub use explaining::{explanation, why};
-#[doc(hidden)]
 pub use explaining::{sources, why_not};
 pub use exporting::swarm_export;
-#[doc(hidden)]
 pub use opening::trust;
 pub use opening::{code, open, recording, setup};
-#[doc(hidden)]
 pub use pacing::traffic;
 pub use pacing::watching;
 pub use past::{bookmark, causal_past, command_outcome, cost};
-#[doc(hidden)]
 pub use past::{client_history, leadership, stops, story_order};
 pub use reporting::{json, runner};
 pub use resolving::facts;
-#[doc(hidden)]
 pub use resolving::moves;
 pub use running::{advance, explore, fleet};
-#[doc(hidden)]
 pub use running::{branch_name, capacity};
 pub use showing::{consequences, extras, moment, scene, space_time};
-#[doc(hidden)]
 pub use showing::{falsified, partition, plain_contents, rule_titles};
-#[doc(hidden)]
 pub use warnings::dormant_rules;
 
 use crate::protocol::command::Operation;
@@ -263,7 +253,6 @@ impl Session {
     }
 
     /// The statement that performs an action on this cluster.
-    #[doc(hidden)]
     pub fn statement_of(&self, action: &Action) -> Option<Statement> {
         export::statement(self.world().protocol(), self.world().cluster(), action)
     }
@@ -310,7 +299,6 @@ impl Session {
         self.context.cited.clear();
     }
     /// The history, for code that replays it.
-    #[doc(hidden)]
     pub fn history(&self) -> &History {
         &self.context.history
     }
@@ -337,7 +325,6 @@ impl Session {
     }
     /// The same for a frame of playback, at a cost that does not grow with the logs. Long logs have
     /// only the entries that a picture can show, and long lists are abridged.
-    #[doc(hidden)]
     pub fn abridged_scene(&self) -> Scene {
         self.scene_in(window::of(self.world()))
     }
@@ -346,7 +333,6 @@ impl Session {
         scene::scene_with(self.world(), has_changes, self.palette(), window)
     }
     /// The colors of the terms, epochs or ballots on the current branch.
-    #[doc(hidden)]
     pub fn palette(&self) -> Palette {
         self.context.history.palette()
     }
@@ -429,7 +415,6 @@ impl Session {
         self.context.history.records()
     }
     /// The steps of the current branch that are key moments at which playback holds, in order.
-    #[doc(hidden)]
     pub fn key_moments(&self) -> Vec<u64> {
         self.context.history.key_moments()
     }
@@ -534,7 +519,6 @@ impl Session {
     }
 
     /// The whole history without the present step, in the words of `written` where possible.
-    #[doc(hidden)]
     pub fn to_script(&self, written: Option<&Written>) -> String {
         let whole =
             || self.with_section(&export::whole(&self.context.history, &self.set_up, false));
@@ -542,13 +526,11 @@ impl Session {
     }
 
     /// Adds a `seed` line to a text of this history that has none, because a new lab and a file default to different seeds.
-    #[doc(hidden)]
     pub fn with_seed(&self, text: String) -> String {
         export::with_seed(text, self.seed())
     }
 
     /// True if an `always` or a `never` is in force, which a later action may have violated.
-    #[doc(hidden)]
     pub fn has_watchers(&self) -> bool {
         !self.checks.watchers().is_empty()
     }

@@ -60,7 +60,6 @@ pub fn request_if_due(session: &mut Session) -> bool {
 }
 
 /// Leaves the terms out of the picture's messages, because the page does not explain them.
-#[doc(hidden)]
 pub fn emphasis(scene: &Scene) -> Emphasis {
     let mut emphasis = Emphasis::default();
     emphasis.hidden_badges.push(scene.vocabulary.letter);

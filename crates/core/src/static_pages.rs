@@ -25,7 +25,6 @@ pub use index::index;
 pub use lecture::{LECTURE_FOLDER, lectures};
 pub use lesson::lesson;
 pub use manual::manual;
-#[doc(hidden)]
 pub use picture::Still;
 pub use preview::previews;
 pub use summaries::reference;

@@ -3,7 +3,6 @@
 //! A front end decodes a user's file with its platform's decoder, and passes the result to [`accept`]. Text that arrives as a string, such as the contents of a field,
 //! gets the same line endings from the reader that takes it.
 
-#[doc(hidden)]
 pub mod direction;
 #[cfg(not(target_arch = "wasm32"))]
 mod toml;
@@ -70,7 +69,6 @@ pub fn accept(bytes: &[u8], decoded: &str, is_malformed: bool) -> Result<String,
 }
 
 /// Removes a byte order mark, and ends every line in `\n`.
-#[doc(hidden)]
 pub fn normalize(text: &str) -> Cow<'_, str> {
     // These end lines only in a text that has no ordinary line endings. Elsewhere they may be part of a title.
     const SEPARATORS: [char; 3] = ['\u{85}', '\u{2028}', '\u{2029}'];
@@ -85,7 +83,6 @@ pub fn normalize(text: &str) -> Cow<'_, str> {
 }
 
 /// True for a character that takes no space, such as a zero-width space or a direction mark.
-#[doc(hidden)]
 pub fn is_invisible(letter: char) -> bool {
     matches!(letter, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}')
 }
@@ -160,7 +157,6 @@ fn is_formula(text: &str) -> bool {
 
 /// Escapes text for an element or a double-quoted attribute of HTML or XML. Control characters become spaces, because XML has
 /// no way to write most of them.
-#[doc(hidden)]
 pub fn escaped(text: &str) -> String {
     let mut markup = String::with_capacity(text.len());
     for letter in text.chars() {

@@ -26,7 +26,6 @@
 //! - [PD](https://github.com/tikv/pd) at a186e0c, in `pkg/schedule/`: `config/config.go`, `schedulers/` (balance),
 //!   `operator/builder.go` (moves), `checker/merge_checker.go` and `placement/fit.go` (zones).
 
-#[doc(hidden)]
 pub mod about;
 mod apply;
 mod client;

@@ -7,13 +7,10 @@
 
 pub mod fleet;
 pub mod machine;
-#[warn(missing_docs)]
 pub mod protocol;
 pub mod protocols;
 pub mod sim;
-#[doc(hidden)]
 pub mod translation;
-#[doc(hidden)]
 pub mod wording;
 
 /// Every event allocates, and the default allocator of WebAssembly takes a third of the time. This one is generic, so it is

@@ -14,7 +14,6 @@ pub mod code;
 pub mod command;
 pub mod consequence;
 mod defaults;
-#[doc(hidden)]
 pub mod deferred;
 pub mod design_choice;
 pub mod dials;
@@ -30,19 +29,15 @@ pub mod invariant;
 pub mod key_moment;
 pub mod leadership;
 pub mod lies;
-#[doc(hidden)]
 pub mod list;
 pub mod membership;
 pub mod options;
 pub mod outbox;
-#[doc(hidden)]
 pub mod outcome;
 pub mod phases;
 pub mod profile;
-#[doc(hidden)]
 pub mod questions;
 pub mod quorum_sizes;
-#[doc(hidden)]
 pub mod ranking;
 pub mod recovery;
 pub mod refusals;
@@ -52,20 +47,16 @@ pub mod shared_map;
 pub mod shared_vec;
 pub mod snapshot;
 pub mod sort;
-#[doc(hidden)]
 pub mod theorems;
 pub mod theory;
 pub mod time;
 pub mod timers;
 pub(crate) mod tracking;
-#[doc(hidden)]
 pub mod transaction;
 pub(crate) mod unhashed;
 pub mod value;
 pub mod variables;
-#[doc(hidden)]
 pub mod waiting;
-#[doc(hidden)]
 pub mod window;
 pub mod words;
 
@@ -104,17 +95,14 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
     /// Titles, keywords and search setups, which pages read without downloading the protocol.
     const ABOUT: about::About = about::About::NOTHING;
     /// What "Can this happen?" can ask about it.
-    #[doc(hidden)]
     const QUESTIONS: questions::Questions = questions::Questions::INVARIANTS_ONLY;
     /// What "Can this happen?" can prove about it.
-    #[doc(hidden)]
     const PROOFS: theorems::Theorems = theorems::Theorems::NONE;
     /// The options and actions that make no sense for it.
     const REFUSALS: refusals::Refusals = refusals::Refusals::NONE;
     /// The ways in which its nodes can lie, or `None` if they cannot be made Byzantine.
     const LIES: Option<lies::Lies<Self>> = None;
     /// The fields that those lies can change.
-    #[doc(hidden)]
     const CHANGEABLE_FIELDS: &'static [lies::Field] = &[];
     /// The rules whose facts [`Protocol::key_moment`] reads.
     const KEY_RULES: &'static [&'static rule::Rule] = &[];
@@ -133,7 +121,6 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
         None
     }
     /// The same size while these rules are off, for a protocol in which a rule decides it.
-    #[doc(hidden)]
     fn quorum_without(cluster: &Cluster, _rules_off: &[&'static rule::Rule]) -> Option<usize> {
         Self::quorum(cluster)
     }
@@ -166,7 +153,6 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
     }
     /// The earlier writes that given disks show, oldest first. Without them, the reads of a given
     /// key are not checked for linearizability.
-    #[doc(hidden)]
     fn given_writes(_given: &GivenState, _cluster: &Cluster) -> Vec<GivenWrite> {
         Vec::new()
     }
@@ -221,12 +207,10 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
     fn view(&self, cluster: &Cluster) -> NodeView;
     /// The same, but its log may lack the entries outside the window. A protocol with long logs
     /// overrides this, and then sets [`NodeView::committed_prefix`] unless the window is whole.
-    #[doc(hidden)]
     fn view_in(&self, cluster: &Cluster, _window: &Window) -> NodeView {
         self.view(cluster)
     }
     /// The certificates of its view, which depend on the rules that are on.
-    #[doc(hidden)]
     fn certificates(&self, _: &outbox::Environment) -> Option<Vec<inspect::Signatures>> {
         None
     }
@@ -253,7 +237,6 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
         None
     }
     /// The configuration that a node uses, or without a node the committed one. Headlines, tallies, labels and reasons all ask this.
-    #[doc(hidden)]
     fn membership(ghost: &Self::Ghost, _node: Option<&Self>, cluster: &Cluster) -> Membership {
         Membership::fixed(Self::voters(ghost, cluster), cluster)
     }
@@ -270,17 +253,14 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
         Vec::new()
     }
     /// The replies that the running nodes are still collecting, from which Why? makes its roll call.
-    #[doc(hidden)]
     fn rounds(_now: &Present<Self>, _focus: Focus) -> Vec<Round> {
         Vec::new()
     }
     /// The unfinished work that is neither an election, an entry nor a client's call.
-    #[doc(hidden)]
     fn task(_now: &Present<Self>) -> Option<Task> {
         None
     }
     /// What its users see, if that is more than a log or a chosen value. The most important outcome comes first.
-    #[doc(hidden)]
     fn outcomes(_now: &Present<Self>) -> Vec<outcome::Outcome> {
         Vec::new()
     }
@@ -290,7 +270,6 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
         Vec::new()
     }
     /// The same, but it may lack the entries outside the window.
-    #[doc(hidden)]
     fn decided_in(ghost: &Self::Ghost, _window: &Window) -> Vec<LogCell> {
         Self::decided(ghost)
     }
@@ -405,7 +384,6 @@ pub trait Stable: Clone + Debug + PartialEq + Eq + Hash + Default + 'static {
         value: Given,
     ) -> Result<(), String>;
     /// Checks, at the end of a `given` line, that no value lacks another that belongs to it.
-    #[doc(hidden)]
     fn check_given_line(&self) -> Result<(), String> {
         Ok(())
     }

@@ -126,7 +126,6 @@ impl ProtocolEntry {
     }
 
     /// The same entry with those facts of a profile that are needed before its code is here.
-    #[doc(hidden)]
     pub const fn with_facts(mut self, profile: &Profile) -> Self {
         self.picture = profile.picture();
         self.has_components = !profile.components.is_empty();
@@ -134,19 +133,16 @@ impl ProtocolEntry {
     }
 
     /// The picture in its lab.
-    #[doc(hidden)]
     pub fn picture(&self) -> Picture {
         self.picture
     }
 
     /// True if Kubernetes can run on it.
-    #[doc(hidden)]
     pub fn has_components(&self) -> bool {
         self.has_components
     }
 
     /// The size of a new lab's cluster.
-    #[doc(hidden)]
     pub fn lab_size(&self) -> u8 {
         self.lab_size
     }
@@ -205,7 +201,6 @@ macro_rules! registry {
         }),*];
 
         /// What can be asked about the protocol with this name.
-        #[doc(hidden)]
         pub fn questions(name: &str) -> Option<&'static Questions> {
             $(if name == $module::$protocol::PROFILE.name {
                 return Some(&$module::$protocol::QUESTIONS);
@@ -214,7 +209,6 @@ macro_rules! registry {
         }
 
         /// What can be proved about the protocol with this name.
-        #[doc(hidden)]
         pub fn theorems(name: &str) -> Option<Theorems> {
             $(if name == $module::$protocol::PROFILE.name {
                 return Some($module::$protocol::PROOFS);
@@ -224,17 +218,14 @@ macro_rules! registry {
 
         /// Each protocol's name and description. Read them with `about_column!`, because code that
         /// refers to this list downloads all of it.
-        #[doc(hidden)]
         pub const ABOUTS: &[(&str, About)] =
             &[$(($module::$protocol::PROFILE.name, $module::$protocol::ABOUT)),*];
 
         /// The kinds of each protocol's messages.
-        #[doc(hidden)]
         pub const MESSAGE_KINDS: &[&[&str]] =
             &[$(<<$module::$protocol as Protocol>::Message as Message>::KINDS),*];
 
         /// The fields that a Byzantine node can change, in all protocols.
-        #[doc(hidden)]
         pub const CHANGEABLE_FIELDS: &[&[Field]] = &[$($module::$protocol::CHANGEABLE_FIELDS),*];
 
         /// What a search needs of the protocol with this name.
@@ -250,7 +241,6 @@ macro_rules! registry {
 include!(concat!(env!("OUT_DIR"), "/registry.rs"));
 
 /// Provides the code that the protocols defer until a scenario is read.
-#[doc(hidden)]
 pub fn provide_deferred() {
     raft::node::provide_given();
 }

@@ -1,6 +1,5 @@
 //! The simulated world that protocols run in: nodes, network, disks, clients, clock, and their history.
 
-#[doc(hidden)]
 pub mod about;
 pub mod action;
 pub mod adversary;

@@ -15,7 +15,6 @@ use std::fmt::{Display, Write};
 ///
 /// List the arguments in the order in which their placeholders first appear. The compiler checks this, so the names need
 /// not be in the download. A placeholder takes no format specification: pass `format_args!("{x:.1}")` instead.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! tr {
     (@ $name:ident) => { &$name };
@@ -32,7 +31,6 @@ macro_rules! tr {
 pub use tr;
 
 /// Marks a literal for translation and returns it in English. Pass it to [`lookup`] where it is shown.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! msg {
     ($english:literal) => {

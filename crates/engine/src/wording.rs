@@ -19,7 +19,6 @@ fn join(mut items: Vec<String>) -> String {
 }
 
 /// Joins alternatives in the same way: "A, B or C".
-#[doc(hidden)]
 pub fn or_list(items: &[String]) -> String {
     match items {
         [others @ .., last] if !others.is_empty() => {
@@ -35,7 +34,6 @@ fn is_chinese() -> bool {
 }
 
 /// Chinese has a comma of its own for lists.
-#[doc(hidden)]
 pub fn list_comma() -> &'static str {
     if is_chinese() { "、" } else { ", " }
 }
@@ -47,44 +45,37 @@ pub fn plural(count: impl Display, noun: &str) -> String {
 }
 
 /// True for a character of Chinese or Japanese, or its punctuation. It is as wide as two letters, and needs no space after it.
-#[doc(hidden)]
 pub fn is_wide(letter: char) -> bool {
     matches!(letter, '\u{2e80}'..='\u{9fff}' | '\u{ff00}'..='\u{ff60}')
 }
 
 /// The number of Latin letters that take as much room as this text.
-#[doc(hidden)]
 pub fn width_in_letters(text: &str) -> usize {
     text.chars().map(|letter| 1 + usize::from(is_wide(letter))).sum()
 }
 
 /// The number of words in a text. Chinese does not separate its words, and a typical one has two characters.
-#[doc(hidden)]
 pub fn word_count(text: &str) -> usize {
     let spaced = text.split(|letter| letter == ' ' || is_wide(letter));
     spaced.filter(|word| !word.is_empty()).count() + text.matches(is_wide).count().div_ceil(2)
 }
 
 /// The sentences of a text, each with its period and the space after it.
-#[doc(hidden)]
 pub fn sentences(text: &str) -> impl Iterator<Item = &str> {
     text.split_inclusive(". ").flat_map(|piece| piece.split_inclusive('。'))
 }
 
 /// The first sentence of a text, with its period.
-#[doc(hidden)]
 pub fn first_sentence(text: &str) -> &str {
     sentences(text).next().unwrap_or_default().trim_end()
 }
 
 /// Removes the final period, to use a sentence as a label or a clause.
-#[doc(hidden)]
 pub fn without_period(sentence: &str) -> &str {
     sentence.trim_end_matches(['.', '。'])
 }
 
 /// A clause or a sentence, with one period in its own script.
-#[doc(hidden)]
 pub fn with_period(clause: &str) -> String {
     [without_period(clause), if clause.contains(is_wide) && is_chinese() { "。" } else { "." }]
         .concat()

@@ -197,7 +197,6 @@ impl LabState {
     }
 
     /// A generated sentence or a label, with a lesson's names for its values.
-    #[doc(hidden)]
     pub fn reworded(&self, text: &str) -> String {
         renamed(text, &self.run.session().renamed_words())
     }
@@ -219,7 +218,6 @@ impl LabState {
     }
 
     /// The same layout, as the diagram names it.
-    #[doc(hidden)]
     pub fn arrangement(&self) -> Arrangement {
         match self.spacing() {
             Spacing::Steps => Arrangement::Rounds,
@@ -228,7 +226,6 @@ impl LabState {
     }
 
     /// The layout of the space-time diagram, if that is the view.
-    #[doc(hidden)]
     pub fn shown_diagram(&self) -> Option<Arrangement> {
         (self.view_options.view == View::SpaceTime).then(|| self.arrangement())
     }

@@ -17,7 +17,6 @@ const SHOWN_MAX: usize = 3;
 
 /// A listed question, and its answer as far as that is known without a long search.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Related {
     /// The question's name in an address.
     pub id: String,

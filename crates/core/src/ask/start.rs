@@ -13,7 +13,6 @@ use std::fmt;
 
 /// The facts about a starting state that its `given` lines leave open. `quorarium run --assumed --json` prints the fields.
 #[derive(Serialize)]
-#[non_exhaustive]
 pub struct Start {
     /// The values that were not stated and are not empty.
     pub assumed: Vec<AssumedValues>,
@@ -25,7 +24,6 @@ pub struct Start {
 
 /// Nodes with the same assumed values.
 #[derive(Serialize)]
-#[non_exhaustive]
 pub struct AssumedValues {
     pub nodes: Vec<String>,
     /// Each value as `NAME=VALUE`.
@@ -33,7 +31,6 @@ pub struct AssumedValues {
 }
 
 #[derive(Serialize)]
-#[non_exhaustive]
 pub struct Election {
     pub term: u64,
     pub leader: String,

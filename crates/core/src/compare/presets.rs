@@ -22,7 +22,6 @@ pub fn find_comparison(name: &str) -> Option<&'static ComparisonPreset> {
 
 impl ComparisonPreset {
     /// The text, with any edits that the development server has seen.
-    #[doc(hidden)]
     pub fn current_text(&self) -> &'static str {
         current_text(self.text, || format!("content/scenarios/compare/{}.scenario", self.name))
     }

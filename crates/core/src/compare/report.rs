@@ -36,7 +36,6 @@ pub fn verdict(run: &Run) -> Option<String> {
 }
 
 /// The answer to the question at the run's current step, or else the status of the watched command, and the step that settled it, if there is one yet.
-#[doc(hidden)]
 pub fn status<'r>(
     comparison: &Comparison,
     run: &'r Run,

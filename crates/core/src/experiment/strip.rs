@@ -112,7 +112,6 @@ impl Strip {
     }
 
     /// The same strip at the scale of a write that takes this long.
-    #[doc(hidden)]
     pub fn at_scale(self, longest: Micros) -> Strip {
         Strip { scale: millis(longest), ..self }
     }

@@ -35,13 +35,11 @@ pub struct Figure {
     /// The epoch as text, if it is higher than in all earlier steps.
     pub badge: Option<String>,
     /// The CSS class of the epoch's color.
-    #[doc(hidden)]
     pub hue: String,
 }
 
 impl Figure {
     /// Draws a node in a square of 52 pixels. A step without a node becomes a dot with the class `dot_class`.
-    #[doc(hidden)]
     pub fn draw(figure: Option<&Figure>, dot_class: &str) -> PixelPen {
         let (mut pen, mut parts) = (PixelPen::default(), PixelPen::default());
         match figure {
@@ -58,7 +56,6 @@ impl Figure {
 }
 
 /// Splits steps into those that a diagram shows first, those that it folds away, and those that it shows last.
-#[doc(hidden)]
 pub fn folded(steps: &[TraceStep]) -> [&[TraceStep]; 3] {
     if steps.len() <= SHOWN_MAX {
         return [steps, &[], &[]];
@@ -213,7 +210,6 @@ impl Counterexample {
     }
 
     /// The sentence that a diagram writes under a step.
-    #[doc(hidden)]
     pub fn summary<'a>(&'a self, step: &'a TraceStep, is_on: bool) -> &'a str {
         match step.line.sentences.first() {
             // The figure already shows the role that the node restarts in.
@@ -226,7 +222,6 @@ impl Counterexample {
     }
 
     /// Explains what the rule changes in the step where the runs diverge.
-    #[doc(hidden)]
     pub fn explanation(&self) -> Vec<String> {
         let off = self.at_divergence(false).map(|it| &it.what);
         match self.at_divergence(true).filter(|on| Some(&on.what) != off && !on.why.is_empty()) {
@@ -246,7 +241,6 @@ impl Counterexample {
     }
 
     /// Says how the run with the rule on ends.
-    #[doc(hidden)]
     pub fn ending(&self) -> String {
         match self.on.len() {
             _ if !self.is_safe_with_rule => {
@@ -260,7 +254,6 @@ impl Counterexample {
     }
 
     /// A step and the picture of the cluster after it, or `None` if that run does not have the step.
-    #[doc(hidden)]
     pub fn stage(&self, step: u64, is_on: bool, frame: Frame) -> Option<(&TraceStep, Vec<Shape>)> {
         let steps = if is_on { &self.on } else { &self.off };
         let at = |step: u64| steps.get((step as usize).checked_sub(1)?);

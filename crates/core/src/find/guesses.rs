@@ -10,7 +10,6 @@ use crate::sim::world::World;
 
 /// What a counterexample says about a guess.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Credit {
     /// It is the failure that the search looked for.
     Intended,

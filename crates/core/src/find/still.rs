@@ -128,7 +128,6 @@ pub fn adversary(run: &Undecided, step: usize, width: u32, style: &str) -> Strin
 
 /// Draws the result of a search with all rules on, which consists only of text.
 #[cfg(target_arch = "wasm32")]
-#[doc(hidden)]
 pub fn verdict(title: &str, headline: &str, lines: &[String], width: u32, style: &str) -> String {
     let mut flow = Flow::still(headline, title, width);
     flow.height += 12;

@@ -38,7 +38,6 @@ pub enum Hand {
 
 impl Hand {
     /// Says how the steps are picked.
-    #[doc(hidden)]
     pub fn description(self) -> &'static str {
         match self {
             Hand::Adversary => tr!("The adversary reorders messages but never drops one."),
@@ -160,7 +159,6 @@ impl Undecided {
     }
 
     /// The points of the chart that ends at a step. It has room for no more than 600.
-    #[doc(hidden)]
     pub fn marks(&self, step: usize) -> Vec<Mark> {
         let mark = |it: &Moment| Mark {
             short: [0, 1].map(|value| it.steps_to(VALUES[value])),

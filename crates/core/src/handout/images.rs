@@ -38,7 +38,6 @@ const EMBED_LARGE_LINES: usize = 2;
 
 /// How the images look.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Look {
     pub has_caption: bool,
     /// True for the proportions 16:9, which the picture is enlarged to fill.

@@ -121,13 +121,11 @@ impl File {
     }
 
     /// The file as the page fetches it: its rows, sorted by their English text.
-    #[doc(hidden)]
     pub fn compiled(&self) -> Vec<u8> {
         self.compiled_with(BTreeMap::new())
     }
 
     /// The same with further rows, which come from translated lessons. The file's own rows win.
-    #[doc(hidden)]
     pub fn compiled_with(&self, mut rows: BTreeMap<String, String>) -> Vec<u8> {
         let own = self.translations();
         let covered =

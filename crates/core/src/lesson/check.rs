@@ -1,13 +1,11 @@
 //! Checks a lesson by playing it as the author's script says. Every claim in the lesson must hold.
 
-#[doc(hidden)]
 pub mod exercises;
 mod overlaps;
 mod pictures;
 mod verdicts;
 mod warnings;
 
-#[doc(hidden)]
 pub use overlaps::Overlaps;
 pub use verdicts::LoneVerdicts;
 pub use warnings::warnings;
@@ -111,7 +109,6 @@ pub fn check(source: &Source) -> Result<CheckReport, Vec<Diagnostic>> {
 
 /// Like [`check`], but it does not repeat the tests of exercises that were checked before. It adds to `notes` the advice that
 /// fails nothing, such as that on an invitation which no line can show.
-#[doc(hidden)]
 pub fn check_with(
     source: &Source,
     tested: &mut Tested,

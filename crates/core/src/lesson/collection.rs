@@ -340,7 +340,6 @@ impl Collection {
     }
 
     /// The lessons with and without a number.
-    #[doc(hidden)]
     pub fn originals(&self) -> impl Iterator<Item = &(String, Source)> {
         self.lessons.iter().chain(&self.unnumbered)
     }

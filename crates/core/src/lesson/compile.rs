@@ -1,7 +1,6 @@
 //! Compiles the text of a lesson: its front matter, prose and blocks. Every error has a line number.
 
 mod blocks;
-#[doc(hidden)]
 pub mod exercise;
 mod goal;
 mod invitation;
@@ -52,7 +51,6 @@ pub struct PartLines {
     /// The lines of its blocks.
     pub blocks: Vec<BlockLines>,
     /// The lines of its exercise, if it has one.
-    #[doc(hidden)]
     pub exercise: Option<ExerciseLines>,
 }
 

@@ -17,7 +17,6 @@ pub struct CoursePart {
 
 impl CoursePart {
     /// Its name in addresses, such as `real-systems`.
-    #[doc(hidden)]
     pub fn id(&self) -> String {
         self.title.to_ascii_lowercase().replace(' ', "-")
     }
@@ -38,7 +37,6 @@ pub struct Entry {
 
 impl Entry {
     /// The lesson with its description, in the form that the lessons of every course have.
-    #[doc(hidden)]
     pub fn listed(&self, about: &str) -> Listed {
         Listed {
             id: self.id.to_string(),
@@ -52,9 +50,7 @@ impl Entry {
 }
 
 /// A goal that a lab offers. Each is one part of a lesson that stands outside the numbered course.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Challenge {
     /// The id of the lesson that it is a part of, such as `raft-challenges`.
     pub lesson: &'static str,
@@ -90,7 +86,6 @@ pub fn lessons() -> impl Iterator<Item = &'static Entry> {
 
 /// Where a built-in lesson stands in its chapter, such as "Raft · Lesson 1 of 14". Its number in the whole course would tell a
 /// newcomer who starts with an overview that they have skipped many lessons.
-#[doc(hidden)]
 pub fn place_in_chapter(id: &str) -> Option<String> {
     COURSE.iter().find_map(|chapter| {
         let number = chapter.lessons.iter().position(|lesson| lesson.id == id)? + 1;
@@ -100,13 +95,11 @@ pub fn place_in_chapter(id: &str) -> Option<String> {
 }
 
 /// The protocol whose challenges are the parts of this built-in lesson.
-#[doc(hidden)]
 pub fn challenged_in(id: &str) -> Option<&str> {
     id.strip_suffix("-challenges").filter(|protocol| WITH_CHALLENGES.contains(protocol))
 }
 
 /// The number of parts of a built-in lesson, which may be one of challenges.
-#[doc(hidden)]
 pub fn parts_of(id: &str) -> Option<usize> {
     let last_challenge = || Some(CHALLENGES.iter().rfind(|challenge| challenge.lesson == id)?.part);
     lessons()
@@ -116,13 +109,11 @@ pub fn parts_of(id: &str) -> Option<usize> {
 }
 
 /// All lessons without their descriptions, in the form that the lessons of every course have.
-#[doc(hidden)]
 pub fn listed() -> Vec<Listed> {
     lessons().map(|it| it.listed("")).collect()
 }
 
 /// A lesson that shows a whole protocol in five minutes.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 pub struct Overview {
     /// The id of the lesson.
@@ -169,7 +160,6 @@ const CORE_PATH: &str = "one-evening";
 const CORE_OF_ZAB: &str = "zab-epochs";
 
 /// True if a lesson belongs to the core of the course.
-#[doc(hidden)]
 pub fn is_core(id: &str) -> bool {
     Overview::ALL.iter().any(|it| it.id == id)
         || id == CORE_OF_ZAB
@@ -178,7 +168,6 @@ pub fn is_core(id: &str) -> bool {
 
 /// A term as the glossary prints it. In a lowercase name such as `split-vote`, hyphens stand for spaces. A name with a
 /// space or a capital, such as `Multi-Raft`, is printed as it is written.
-#[doc(hidden)]
 pub fn headword(name: &str) -> String {
     match name.contains(|letter: char| letter == ' ' || letter.is_uppercase()) {
         true => name.to_string(),

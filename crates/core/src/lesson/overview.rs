@@ -5,7 +5,6 @@ use serde::{Deserialize, Serialize};
 
 /// The settings of a lesson that is shown one caption at a time.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Overview {
     /// Words of the scenario, such as `c1`, each with the name that the picture displays in its place.
     pub names: Vec<(String, String)>,
@@ -13,7 +12,6 @@ pub struct Overview {
 
 /// A place in a part that `?stop=` can name. Released links fix this numbering, so it does not follow the player's passages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Stop {
     pub kind: Kind,
     /// The block that it shows.
@@ -24,7 +22,6 @@ pub struct Stop {
 
 /// What such a place shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Kind {
     /// A headline, and the line below it.
     Caption,
@@ -38,7 +35,6 @@ pub enum Kind {
 
 impl Part {
     /// The places that `?stop=` can name, in order.
-    #[doc(hidden)]
     pub fn numbered_stops(&self) -> Vec<Stop> {
         let mut stops = Vec::new();
         for (index, block) in self.blocks.iter().enumerate() {

@@ -11,7 +11,6 @@ const CAPTIONS_IN_LINE: usize = 2;
 
 /// What one click shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Passage {
     pub kind: Kind,
     /// Its first block.
@@ -24,7 +23,6 @@ pub struct Passage {
 
 /// What a passage is about. The numbers are those of blocks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Kind {
     Text,
     /// One step of an argument, which is an item of a numbered list. Items count from 0.
@@ -50,7 +48,6 @@ impl Passage {
 
 impl Lesson {
     /// The passages of a part, in order. There is at least one.
-    #[doc(hidden)]
     pub fn passages(&self, part: usize) -> Vec<Passage> {
         self.divide(part, self.has_line(part))
     }
@@ -71,7 +68,6 @@ impl Lesson {
 
     /// True if the text of this part is a line above the picture, rather than a panel beside it. All of the lesson's own parts
     /// get the same answer, so that the picture keeps its size.
-    #[doc(hidden)]
     pub fn has_line(&self, part: usize) -> bool {
         // A line leaves no height for more text, or for anything that is taller than the cluster.
         let needs_panel = |block: &Block| match block {

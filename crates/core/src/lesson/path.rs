@@ -1,6 +1,5 @@
 //! Paths: selections of a course's lessons, in an order of their own.
 
-#[doc(hidden)]
 pub mod guide;
 #[cfg(not(target_arch = "wasm32"))]
 pub(super) mod read;
@@ -27,7 +26,6 @@ pub struct LearningPath {
     /// Its lessons, in order.
     pub lessons: Vec<Listed>,
     /// What its page shows around the lessons.
-    #[doc(hidden)]
     #[serde(skip)]
     pub guide: Guide,
 }
@@ -54,7 +52,6 @@ impl LearningPath {
 }
 
 /// The minutes that some lessons take together.
-#[doc(hidden)]
 pub fn minutes(lessons: &[Listed]) -> usize {
     lessons.iter().map(|lesson| usize::from(lesson.minutes)).sum()
 }

@@ -62,7 +62,6 @@ impl Picture {
     }
 
     /// True if it draws a lock, a tree or pods.
-    #[doc(hidden)]
     pub fn draws_subject(&self) -> bool {
         let parts = self.choices(WITH);
         Part::SUBJECTS.iter().any(|subject| parts.iter().any(|word| word == subject.word()))
@@ -90,7 +89,6 @@ impl Picture {
     }
 
     /// True if the reader can place the dots of that history while a question is open.
-    #[doc(hidden)]
     pub fn offers_dots(&self) -> bool {
         self.show.iter().any(|extra| extra == DOTS)
     }

@@ -19,11 +19,9 @@ mod trial;
 mod turn;
 mod view;
 
-#[doc(hidden)]
 pub use rewind::{ReaderAction, Rewind, actions_since};
 pub(super) use script::{numbered, without_invitation};
 pub use script::{perform, statements};
-#[doc(hidden)]
 pub use setback::{Repair, Setback};
 pub use view::{Goal, Outcome, Pending, PlayError, Question, ShownBlock};
 
@@ -198,7 +196,6 @@ impl Player {
     }
 
     /// How the part is told and drawn.
-    #[doc(hidden)]
     pub fn style(&self) -> &Style {
         &self.style
     }
@@ -261,7 +258,6 @@ impl Player {
     }
 
     /// The player as it would be if it showed only this many blocks.
-    #[doc(hidden)]
     pub fn up_to(&self, end: usize) -> Player {
         let mut player = self.clone();
         player.seen.truncate(end);

@@ -1,8 +1,6 @@
 //! The lesson parts that a reader has completed in one course. `record` has those of all courses.
 
-#[doc(hidden)]
 pub mod last_part;
-#[doc(hidden)]
 pub mod onward;
 pub mod record;
 
@@ -44,7 +42,6 @@ impl Progress {
     }
 
     /// True if all parts of a lesson are completed.
-    #[doc(hidden)]
     pub fn has_completed(&self, lesson: &Listed) -> bool {
         self.completed(lesson) == lesson.parts
     }

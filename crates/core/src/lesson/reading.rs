@@ -24,7 +24,6 @@ use crate::session::{Session, Simulation};
 ///
 /// A method that returns a run has had to start again, and its caller must replace the old run with that one.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Reading {
     /// The script, which may be ahead of the text. Call [`Reading::catch_up`] after changing it.
     pub player: Player,
@@ -47,7 +46,6 @@ pub struct Reading {
 
 /// The state from which a stop's movement starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Origin {
     /// A step, or a time in Multi-Raft.
     pub position: u64,
@@ -160,7 +158,6 @@ impl Reading {
     }
 
     /// The same as its author wrote it, on either kind of simulation.
-    #[doc(hidden)]
     pub fn invitation(&self, run: &dyn Simulation) -> Option<(Invitation, Statement)> {
         let is_last_passage =
             self.next().is_some_and(|next| !self.player.has_come_to(&self.passages[next]));

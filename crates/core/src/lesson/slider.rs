@@ -14,7 +14,6 @@ pub struct Slider {
 
 impl Slider {
     /// The index of the value without statements, which describes the state in which the slider appears.
-    #[doc(hidden)]
     pub fn rest(&self) -> Option<usize> {
         self.values.iter().position(|value| value.statements.trim().is_empty())
     }

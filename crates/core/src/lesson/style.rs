@@ -14,7 +14,6 @@ pub(super) const PERSON: &str = "is person";
 
 /// What an `overview` or a `column` block says about the whole lesson.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Layout {
     /// The details that the plain picture draws from the start.
     pub known: Vec<Detail>,
@@ -26,7 +25,6 @@ pub struct Layout {
 
 /// How a part of a lesson is told and drawn.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Style {
     /// True if each headline is a caption, which gets a click and a picture of its own. Otherwise the text is running prose.
     pub has_captions: bool,
@@ -56,7 +54,6 @@ pub struct Style {
 
 impl Lesson {
     /// The style of the part with this index.
-    #[doc(hidden)]
     pub fn style(&self, part: usize) -> Style {
         let (is_overview, has_settings) = (self.overview().is_some(), self.layout().is_some());
         let Layout { known, writes, plain } = self.layout().cloned().unwrap_or_default();
@@ -105,19 +102,16 @@ impl Lesson {
     }
 
     /// A value, with the names that the picture displays.
-    #[doc(hidden)]
     pub fn with_names(&self, text: &str) -> String {
         renamed(text, self.names())
     }
 
     /// The words of its scenarios, each with the name that is displayed in its place.
-    #[doc(hidden)]
     pub fn names(&self) -> &[(String, String)] {
         self.overview().map_or(&[], |overview| &overview.names)
     }
 
     /// Gives its names and its people to a picture of its run in the lab.
-    #[doc(hidden)]
     pub fn lend_names(&self, picture: &mut Description) {
         picture.set_names(self.names().to_vec(), self.people());
     }

@@ -4,7 +4,6 @@ use crate::find::ADVERSARY;
 
 /// What the name after `#/embed/` selects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Kind {
     /// The lab of a protocol or a service: `raft/figure-8`.
     Lab,

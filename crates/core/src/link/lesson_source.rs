@@ -5,7 +5,6 @@ use super::{Query, quotable};
 use crate::language::tr;
 
 /// The address of the built-in course's folder.
-#[doc(hidden)]
 pub const FOLDER: &str = "./lessons";
 
 /// The origin of a lesson.
@@ -132,7 +131,6 @@ impl LessonSource {
 }
 
 /// The address of a lesson or of a course's list, for a reader who follows the path with this id.
-#[doc(hidden)]
 pub fn along(address: String, path: Option<&str>) -> String {
     let Some(path) = path else { return address };
     let (page, mut query) = Query::split(&address);
@@ -141,15 +139,12 @@ pub fn along(address: String, path: Option<&str>) -> String {
 }
 
 /// The parameter that makes a path's page start with the ending.
-#[doc(hidden)]
 pub const ENDING: &str = "end";
 
 /// The parameter that makes a part take back the work that the reader left there.
-#[doc(hidden)]
 pub const RESUME: &str = "resume";
 
 /// The address of a part, for a reader who returns to it.
-#[doc(hidden)]
 pub fn resuming(address: String) -> String {
     let (page, mut query) = Query::split(&address);
     query.push(RESUME, "1");
@@ -157,11 +152,9 @@ pub fn resuming(address: String) -> String {
 }
 
 /// The parameter that opens a chapter of the built-in course's list.
-#[doc(hidden)]
 pub const CHAPTER: &str = "chapter";
 
 /// True if the name and the query after `#/learn` stand for the built-in course's list.
-#[doc(hidden)]
 pub fn is_list(name: &str, query: &str) -> bool {
     name.is_empty() && Query::parse(query).parameters().iter().all(|it| it.name() == CHAPTER)
 }

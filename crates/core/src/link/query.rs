@@ -57,13 +57,11 @@ impl Query {
     }
 
     /// The decoded values of all parameters with this name.
-    #[doc(hidden)]
     pub fn values(&self, name: &str) -> Vec<String> {
         self.0.iter().filter(|it| it.name() == name).filter_map(Parameter::value).collect()
     }
 
     /// The value of the first parameter with this name, if it is valid.
-    #[doc(hidden)]
     pub fn parsed<T: std::str::FromStr>(&self, name: &str) -> Option<T> {
         self.get(name)?.value()?.parse().ok()
     }

@@ -3,7 +3,6 @@
 /// A lab that has already run the beginning of a scenario. Its route is that of its service's lab,
 /// with a parameter that has its name.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct ReadyLab {
     /// The last part of its address.
     pub name: &'static str,

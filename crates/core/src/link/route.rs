@@ -2,7 +2,6 @@
 
 mod repair;
 
-#[doc(hidden)]
 pub use repair::repaired;
 
 use super::quotable;
@@ -162,13 +161,11 @@ impl Route {
     }
 
     /// True for the pages that can open one of their runs in a lab.
-    #[doc(hidden)]
     pub fn opens_labs(&self) -> bool {
         self.is_playable() || matches!(self, Route::Learn { .. } | Route::Reference { .. })
     }
 
     /// True for the pages, other than labs and lessons, that can be presented and embedded.
-    #[doc(hidden)]
     pub fn is_playable(&self) -> bool {
         matches!(
             self,

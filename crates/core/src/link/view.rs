@@ -1,7 +1,6 @@
 //! The views that a link can select, and the macro that defines such a list of named choices.
 
 /// Defines an enum whose variants have names in links and actions.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! names {
     ($(#[$doc:meta])* $type:ident { $($(#[$variant_doc:meta])* $variant:ident = $name:literal,)* }) => {
@@ -32,7 +31,6 @@ macro_rules! names {
     };
 }
 
-#[doc(hidden)]
 pub use names;
 
 names! {

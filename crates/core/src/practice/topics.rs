@@ -27,7 +27,6 @@ const LESSONS: [&str; COUNT] = {
 };
 
 /// The address and the English title of each topic that a built-in lesson teaches.
-#[doc(hidden)]
 pub fn taught_in(lesson: &str) -> impl Iterator<Item = (String, &'static str)> {
     let taught = TOPICS.into_iter().zip(LESSONS).filter(move |(_, teacher)| *teacher == lesson);
     taught.map(|((id, _, title), _)| (format!("#/practice/{id}"), title))

@@ -30,20 +30,17 @@ const ATTEMPTS_MAX: usize = 20;
 const USUAL_COUNT: usize = 5;
 
 /// The styles for [`to_articles`], which belong in an element of the class `worksheets`.
-#[doc(hidden)]
 pub const STYLE: &str = include_str!("worksheet/print.css");
 
 /// The groups on a sheet unless the teacher chooses topics. Adding one would change the sheets of every seed.
 const USUAL_GROUPS: [Group; 4] = [Group::Foundations, Group::Paxos, Group::Raft, Group::Zab];
 
 /// The families on a sheet unless the teacher chooses topics.
-#[doc(hidden)]
 pub fn usual_topics() -> Vec<&'static Family> {
     USUAL_GROUPS.into_iter().flat_map(Group::families).collect()
 }
 
 /// The families that these ids of families or groups name, in the order of the course. No ids at all name the usual topics.
-#[doc(hidden)]
 pub fn topics(ids: &[impl AsRef<str>]) -> Result<Vec<&'static Family>, String> {
     let ids = ids.iter().map(|id| id.as_ref().trim().to_lowercase());
     let ids: Vec<String> = ids.filter(|id| !id.is_empty()).collect();
@@ -63,13 +60,11 @@ pub fn new_seed(random: u64) -> u64 {
 }
 
 /// The number of problems on a sheet unless the teacher chooses one.
-#[doc(hidden)]
 pub fn usual_count(topics: &[&Family]) -> usize {
     topics.len().max(USUAL_COUNT)
 }
 
 /// The family of each problem, in the order of the course. With `each_group` or a long seed, no group gets a second problem while another has none.
-#[doc(hidden)]
 pub fn choose(
     topics: &[&Family],
     count: usize,
@@ -92,7 +87,6 @@ pub fn choose(
 }
 
 /// The titles of the groups that have a topic but no problem, if there are any.
-#[doc(hidden)]
 pub fn missing_groups(topics: &[&Family], chosen: &[&Family]) -> Option<String> {
     let has = |families: &[&Family], group: Group| families.iter().any(|it| it.group == group);
     let missing = Group::ALL.into_iter().filter(|it| has(topics, *it) && !has(chosen, *it));
@@ -100,7 +94,6 @@ pub fn missing_groups(topics: &[&Family], chosen: &[&Family]) -> Option<String> 
 }
 
 /// The name on a sheet for a class without a list of names.
-#[doc(hidden)]
 pub fn numbered_student(number: usize) -> String {
     format!("Student {number}")
 }
@@ -116,7 +109,6 @@ pub struct Sheet {
     pub problems: Vec<Exercise>,
     /// True if the topics were chosen so that each group has a problem, which a reprint has to know.
     #[serde(skip)]
-    #[doc(hidden)]
     pub each_group: bool,
 }
 
@@ -156,7 +148,6 @@ impl Sheet {
     }
 
     /// Draws one problem for each family that [`choose`] has returned.
-    #[doc(hidden)]
     pub fn of(chosen: &[&Family], seed: u64, student: Option<&str>) -> Result<Sheet, String> {
         // The seed is part of the name, so that two students never swap sheets from one seed to another. A wide seed comes last,
         // because the hash of the name could otherwise be undone, which would lead from one student's sheet to all others.
@@ -233,7 +224,6 @@ pub fn to_html(documents: &[(&Sheet, Document)]) -> String {
 }
 
 /// Documents as HTML for a page that already has the [`STYLE`].
-#[doc(hidden)]
 pub fn to_articles(documents: &[(&Sheet, Document)]) -> String {
     (1..)
         .zip(documents)

@@ -12,14 +12,12 @@ pub mod layout;
 pub(super) mod links;
 pub mod message;
 pub mod node;
-#[doc(hidden)]
 pub mod partition;
 pub(crate) mod pen;
 pub(super) mod ranking;
 pub(super) mod rivals;
 pub(super) mod room;
 pub mod rows;
-#[doc(hidden)]
 pub mod selection;
 pub(crate) mod sign;
 pub(super) mod table;

@@ -14,12 +14,10 @@ pub struct Diagnostic {
     /// The kind of error.
     pub kind: ErrorKind,
     /// What led to the error, if a front end has more to say about that.
-    #[doc(hidden)]
     pub cause: Option<Cause>,
 }
 
 /// The causes of errors that front ends tell apart.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Cause {
     /// No run can lead to the state that the `given` lines describe.

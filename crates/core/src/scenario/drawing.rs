@@ -20,7 +20,6 @@ const GROUPS_MAX: usize = 3;
 
 /// The kinds of picture that an author can choose.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum PictureKind {
     #[default]
     Full,
@@ -52,7 +51,6 @@ impl PictureKind {
 
 /// What a `picture` line says.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct PictureChoice {
     pub kind: PictureKind,
     pub parts: Parts,
@@ -144,7 +142,6 @@ impl fmt::Display for PictureChoice {
 
 impl Scenario {
     /// True if one of its `picture` lines draws a lock, a tree or pods.
-    #[doc(hidden)]
     pub fn draws_subject(&self) -> bool {
         let lines =
             self.statements().filter_map(|(_, line)| line.annotation(AnnotationKind::Picture));

@@ -57,30 +57,25 @@ pub trait Facts {
         None
     }
     /// What a role such as `coordinator` stands for: the name of a node, or `leader`.
-    #[doc(hidden)]
     fn node_meant(&self, _word: &str) -> Option<String> {
         None
     }
     /// The kind of message that a word such as `PRE-PREPARE` is another name for.
-    #[doc(hidden)]
     fn message_meant(&self, _word: &str) -> Option<&'static str> {
         None
     }
     /// The variables that have a meaning outside the protocol.
-    #[doc(hidden)]
     fn variables(&self) -> &Variables {
         Profile::PLAIN.variables()
     }
     /// A node's variable, or without a node a global, reduced to the part that is wanted, with the index of its first element.
     /// This takes constant time however long the run is. Returns `None` if the whole value has to be read.
-    #[doc(hidden)]
     fn excerpt(&self, _node: Option<usize>, _name: &str, _wanted: Wanted) -> Option<(Value, u64)> {
         None
     }
 }
 
 /// The part of a long list or map that decides a condition.
-#[doc(hidden)]
 #[derive(Clone, Copy)]
 pub enum Wanted<'a> {
     /// No element, and for a list only its length.

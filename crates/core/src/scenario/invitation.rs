@@ -10,7 +10,6 @@ const ANY: &str = "any";
 
 /// What an `invite` line says.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Invitation {
     /// True if the same action is offered for the other nodes or clients too.
     pub is_any: bool,

@@ -10,7 +10,6 @@ use crate::protocol::domain::{Domain, Numbering, parse_zxid};
 
 impl Condition {
     /// The same condition with its nodes, ballots and zxids written as the variables hold them.
-    #[doc(hidden)]
     pub fn as_meant(&self, facts: &dyn Facts) -> Condition {
         let mut meant = self.clone();
         meant.respell(facts, false);

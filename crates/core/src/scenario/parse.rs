@@ -30,7 +30,6 @@ const IS_A_HISTORY: &str = "this is a history, not a scenario: check it with `qu
 const IN_A_HISTORY: &str = "this line belongs to a history, which has no cluster: put the calls in a text of their own, below the line `history`";
 
 /// True for a text that lists the calls of clients, and has no cluster to run.
-#[doc(hidden)]
 pub fn is_history(text: &str) -> bool {
     let text = normalize(text);
     let is_set_up = |line: &str| matches!(&*first_word(line).0, "cluster" | "compare" | "+++");
@@ -42,7 +41,6 @@ pub fn is_history(text: &str) -> bool {
 }
 
 /// The numbers of the lines that [`parse`] reads as the heading or the borders of a table of logs.
-#[doc(hidden)]
 pub fn skipped_lines(text: &str) -> Vec<u32> {
     pasted::around_given(section::split(&normalize(text)).0).iter().map(|it| it.line).collect()
 }
@@ -128,7 +126,6 @@ pub fn parse_statement(text: &str) -> Result<Statement, Diagnostic> {
 }
 
 /// Reads one line, as the page, lessons and JavaScript send them. `crash A B` stands for two statements.
-#[doc(hidden)]
 pub fn parse_line(text: &str) -> Result<Vec<Statement>, Diagnostic> {
     let statements: Vec<_> =
         lines(1, text)?.into_iter().filter_map(|line| line.statement).collect();
@@ -140,7 +137,6 @@ pub fn parse_line(text: &str) -> Result<Vec<Statement>, Diagnostic> {
 }
 
 /// The first word of a line in lowercase, and the text after it.
-#[doc(hidden)]
 pub fn first_word(line: &str) -> (String, &str) {
     let line = line.trim_start_matches(|c: char| c.is_whitespace() || is_invisible(c));
     let (word, rest) = line.split_once(char::is_whitespace).unwrap_or((line, ""));

@@ -252,7 +252,6 @@ pub enum GivenValue {
 
 impl GivenValue {
     /// Its one word, or the elements of its list.
-    #[doc(hidden)]
     pub fn words(&self) -> &[Word] {
         match self {
             GivenValue::Word(word) => std::slice::from_ref(word),

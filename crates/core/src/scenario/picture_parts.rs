@@ -2,7 +2,6 @@
 
 /// Something that the plain picture can draw or leave out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Part {
     Clients,
     Roles,

@@ -72,7 +72,6 @@ pub fn join(statements: &str, section: &str) -> String {
 }
 
 /// Reads the section of a scenario whose lines end in `\n`.
-#[doc(hidden)]
 pub fn read(text: &str) -> Option<Section> {
     let (statements, section) = split(text);
     let (first, mut text) = section.split_once('\n').unwrap_or((section, ""));

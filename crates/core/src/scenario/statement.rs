@@ -391,7 +391,6 @@ impl Statement {
     }
 
     /// True if it changes the course of the run, rather than only advancing time, changing branches, annotating or checking.
-    #[doc(hidden)]
     pub fn is_action(&self) -> bool {
         !matches!(
             self,

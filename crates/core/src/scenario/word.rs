@@ -95,7 +95,6 @@ impl fmt::Display for Word {
 }
 
 /// Defines an enum of keywords. One table both parses and prints them.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! worded {
     ($(#[$about:meta])* $name:ident { $($(#[$what:meta])* $variant:ident = $text:literal,)* }) => {
@@ -125,7 +124,6 @@ macro_rules! worded {
         }
     };
 }
-#[doc(hidden)]
 pub use worded;
 
 worded! {
@@ -288,7 +286,6 @@ const WORD_MAX: usize = 64;
 
 /// The number of letters that must be put in, left out, changed or swapped with their neighbour; the case of ASCII does
 /// not count. All words of the language are ASCII, and Unicode's tables of cases would be a twentieth of the page.
-#[doc(hidden)]
 pub fn distance(left: &str, right: &str) -> usize {
     let right: String = right.chars().take(2 * WORD_MAX).collect();
     strsim::osa_distance(&left.to_ascii_lowercase(), &right.to_ascii_lowercase())

@@ -74,26 +74,22 @@ pub trait Service: Clone + 'static {
 
     /// The headline to show while one of its own applies. `below` gives the protocol's. By default,
     /// its own takes the protocol's tally while that is still on its way to a quorum.
-    #[doc(hidden)]
     fn headline(_now: &Present<Self>, (says, claim): Said, below: &dyn Fn() -> Said) -> Said {
         let running = || below().1.count.filter(|it| it.known.len() < it.needed());
         (says, HeadlineFacts { count: claim.count.or_else(running), ..claim })
     }
 
     /// The unfinished work that is neither an election, an entry nor a client's call.
-    #[doc(hidden)]
     fn task(_now: &Present<Self>) -> Option<Task> {
         None
     }
 
     /// What the clients see. The most important outcome comes first. `cuts` are the directions in which no message arrives.
-    #[doc(hidden)]
     fn outcomes(_now: &Present<Self>, _cuts: &[(NodeId, NodeId)]) -> Vec<Outcome> {
         Vec::new()
     }
 
     /// How long it may take until a session, a lease or an eviction that is pending now has its effect.
-    #[doc(hidden)]
     fn patience(_now: &Present<Self>) -> Micros {
         Micros::ZERO
     }
@@ -103,12 +99,10 @@ pub trait Service: Clone + 'static {
     /// Describes the step in which a client is given a command, or returns `None` if the client simply sends it.
     fn told(client: ClientId, operation: &Operation) -> Option<String>;
     /// A command as it is typed into the service's own tool, if that differs from a scenario's words.
-    #[doc(hidden)]
     fn as_typed(_: &Operation) -> Option<String> {
         None
     }
     /// Says so if a command cannot do what its client means it to do. Only an observer can know that.
-    #[doc(hidden)]
     fn caveat(_: &Self::Ghost, _: &Cluster, _: ClientId, _: &Operation) -> Option<String> {
         None
     }
@@ -456,7 +450,6 @@ pub(super) use invariants;
 pub type Headline<S> = (&'static str, fn(&Present<S>) -> Option<HeadlineFacts>);
 
 /// A headline that is true, with its facts and its count.
-#[doc(hidden)]
 pub type Said = (&'static str, HeadlineFacts);
 
 /// What a headline may look at.

@@ -7,7 +7,6 @@ use crate::protocol::time::Micros;
 use std::rc::Rc;
 
 #[derive(Default)]
-#[non_exhaustive]
 pub struct Copies {
     /// The items after all committed writes.
     pub(crate) committed: Vec<Item>,

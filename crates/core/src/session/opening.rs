@@ -7,5 +7,4 @@ mod naming;
 pub mod open;
 pub mod recording;
 pub mod setup;
-#[doc(hidden)]
 pub mod trust;

@@ -4,7 +4,6 @@ pub(crate) mod divergence;
 pub(super) mod excerpt;
 pub mod facts;
 pub(super) mod lie;
-#[doc(hidden)]
 pub mod moves;
 pub(super) mod recovery;
 pub(super) mod resolve;

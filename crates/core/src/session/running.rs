@@ -1,10 +1,8 @@
 //! Performs statements and lets time pass, within limits.
 
 pub mod advance;
-#[doc(hidden)]
 pub mod branch_name;
 pub(super) mod budget;
-#[doc(hidden)]
 pub mod capacity;
 pub(super) mod checks;
 pub mod explore;

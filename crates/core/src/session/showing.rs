@@ -5,19 +5,15 @@ pub(crate) mod configurations;
 pub mod consequences;
 pub(crate) mod decided;
 pub mod extras;
-#[doc(hidden)]
 pub mod falsified;
 pub(crate) mod flow;
 pub mod moment;
 pub(super) mod older_ballots;
-#[doc(hidden)]
 pub mod partition;
 pub(crate) mod picture_choice;
-#[doc(hidden)]
 pub mod plain_contents;
 pub(crate) mod plain_settings;
 pub(crate) mod reserved;
-#[doc(hidden)]
 pub mod rule_titles;
 pub mod scene;
 pub mod space_time;

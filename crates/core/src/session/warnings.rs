@@ -8,7 +8,6 @@
 
 mod conditions;
 mod dormant;
-#[doc(hidden)]
 pub mod dormant_rules;
 mod given;
 pub(crate) mod inputs;

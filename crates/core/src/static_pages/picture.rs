@@ -56,7 +56,6 @@ pub trait Drawn: Simulation {
 }
 
 /// The cluster as a lesson shows it.
-#[non_exhaustive]
 pub struct Still {
     /// An `svg` element for each of the two sizes.
     pub sizes: [String; 2],

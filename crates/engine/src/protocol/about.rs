@@ -91,7 +91,6 @@ impl Words {
 
 /// The group in which Settings lists an option.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum OptionTopic {
     /// The delivery of messages.
     Network,
@@ -111,7 +110,6 @@ pub enum OptionTopic {
 
 /// The title of a rule that can be turned off, and the setup in which a search finds a violation.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct RuleRow {
     /// The rule's id.
     pub rule: &'static str,
@@ -138,7 +136,6 @@ pub struct RuleRow {
 
 /// A setting or an action without which it makes no difference that a rule is off.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Need {
     /// The end of the sentence "This rule matters only …", marked with `msg!`.
     pub when: &'static str,
@@ -235,7 +232,6 @@ impl RuleRow {
 /// Takes one field from each `(name, About)` of a constant list, and returns a `&[(name, field)]`.
 ///
 /// The compiler does the copying, so a page that reads one field does not download the others.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! about_column {
     ($abouts:expr, $field:ident) => {
@@ -253,5 +249,4 @@ macro_rules! about_column {
         }
     };
 }
-#[doc(hidden)]
 pub use about_column;

@@ -2,7 +2,6 @@
 
 /// One claim of a text, such as `is committed(index)`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Assertion {
     /// Whether the text affirms it, denies it, or only mentions it.
     pub mood: Mood,
@@ -14,7 +13,6 @@ pub struct Assertion {
 
 /// How a text uses a verb.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Mood {
     /// It is true at this step.
     Is,
@@ -26,7 +24,6 @@ pub enum Mood {
 
 impl Assertion {
     /// The expansion of one item of [`claims!`].
-    #[doc(hidden)]
     pub const fn new(mood: &str, verb: &'static str, arguments: &'static [&'static str]) -> Self {
         let mood = match mood.as_bytes() {
             b"is" => Mood::Is,
@@ -39,7 +36,6 @@ impl Assertion {
 }
 
 /// True if a text with these claims says that a message is sent.
-#[doc(hidden)]
 pub const fn has_send(claims: &[Assertion]) -> bool {
     match claims {
         [] => false,

@@ -30,18 +30,14 @@ pub struct Card {
     /// True if a message that is not a reply reports a value that its receiver compares with others.
     pub is_report: bool,
     /// Set if the token is a node's signature.
-    #[doc(hidden)]
     pub signature: Option<Signature>,
     /// True if the message's epoch is only that of an entry which it names, and so would be mistaken
     /// for its sender's. The token then shows the message's name instead.
-    #[doc(hidden)]
     pub lacks_epoch: bool,
 }
 
 /// A signed vote, which looks like the signature that it adds to a certificate.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Signature {
     pub signer: NodeId,
     /// True in the last phase, whose signatures are solid.

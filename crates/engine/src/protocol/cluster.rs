@@ -69,7 +69,6 @@ impl MemberRole {
 }
 
 /// The name of the node that an exercise calls by a number: `S2` for `2`. A longer number is more likely a time or an index.
-#[doc(hidden)]
 pub fn numbered_name(text: &str) -> Option<String> {
     let is_number = matches!(text.as_bytes(), [b'0'..=b'9'] | [b'1'..=b'9', b'0'..=b'9']);
     is_number.then(|| format!("S{text}"))
@@ -130,13 +129,11 @@ impl Cluster {
 
     /// The highest proposal number that was given without its proposer, or 0. Any node may have used it, so every node picks
     /// a higher round.
-    #[doc(hidden)]
     pub fn given_round(&self) -> u64 {
         self.given_round
     }
 
     /// Records a proposal number that was given without its proposer.
-    #[doc(hidden)]
     pub fn give_round(&mut self, round: u64) {
         self.given_round = self.given_round.max(round);
     }
@@ -294,7 +291,6 @@ impl Cluster {
     }
 
     /// The initial members that count toward a quorum.
-    #[doc(hidden)]
     pub fn voters(&self) -> NodeSet {
         if self.parts.is_empty() {
             return self.founders();
@@ -348,7 +344,6 @@ impl Cluster {
     }
 
     /// Joins names for a sentence in the current language.
-    #[doc(hidden)]
     pub fn translated_list(&self, nodes: impl IntoIterator<Item = NodeId>) -> String {
         and_list(nodes.into_iter().map(|node| self.name(node)))
     }

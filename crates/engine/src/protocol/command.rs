@@ -52,7 +52,6 @@ impl Operation {
     }
 
     /// Its kind, for pictures.
-    #[doc(hidden)]
     pub fn kind(&self) -> CommandKind {
         match self {
             Operation::Put { .. } => CommandKind::Put,
@@ -69,7 +68,6 @@ impl Operation {
 }
 
 /// What a picture needs to know about a command besides its label. Unlike the command, it can be sent to another thread.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CommandKind {
     /// A write of one key, labeled `key=value`.
@@ -230,7 +228,6 @@ pub fn written(command: &str) -> String {
 }
 
 /// A command as a sentence names it. Anything but an assignment is quoted, so that its words are not read as English.
-#[doc(hidden)]
 pub fn in_sentence(command: &str) -> String {
     let written = written(command);
     match command {
@@ -241,9 +238,7 @@ pub fn in_sentence(command: &str) -> String {
 }
 
 /// The replies that a client has counted for a call, if it trusts no single node.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Replies {
     pub call: CallId,
     /// The largest group of nodes whose replies match.

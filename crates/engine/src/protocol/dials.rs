@@ -5,7 +5,6 @@ use crate::translation::msg;
 
 /// A control that sets one or more options to one of a few values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Dial {
     /// Its name, in English.
     pub name: &'static str,
@@ -17,7 +16,6 @@ pub struct Dial {
 
 /// What a dial shows.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Reading {
     /// The position that is nearest to the settings.
     pub position: usize,

@@ -60,7 +60,6 @@ impl Numbering {
 
 /// Reads a zxid as its epoch and its counter. It is `1.9`, or ZooKeeper's 64-bit number in hexadecimal or decimal. Tutorials
 /// also write a small number such as `9`, which is a counter in epoch 1.
-#[doc(hidden)]
 pub fn parse_zxid(text: &str) -> Result<(u64, u64), String> {
     if let Some((epoch, counter)) = text.split_once('.') {
         return Ok((parse_counter(epoch, "epoch")?, parse_counter(counter, "counter")?));

@@ -86,7 +86,6 @@ pub trait AnyProtocol: Sync {
         None
     }
     /// The same size while these rules are off.
-    #[doc(hidden)]
     fn quorum_without(&self, cluster: &Cluster, _rules_off: &[&'static Rule]) -> Option<usize> {
         self.quorum(cluster)
     }
@@ -95,7 +94,6 @@ pub trait AnyProtocol: Sync {
         None
     }
     /// The fields that a Byzantine node can change in its messages to other nodes.
-    #[doc(hidden)]
     fn changeable_fields(&self) -> &'static [Field] {
         &[]
     }
@@ -141,7 +139,6 @@ pub trait AnyProtocol: Sync {
         None
     }
     /// The earlier writes that given disks show, oldest first.
-    #[doc(hidden)]
     fn given_writes(&self, _: &GivenState, _: &Cluster) -> Vec<GivenWrite> {
         Vec::new()
     }
@@ -166,7 +163,6 @@ pub trait AnyProtocol: Sync {
     /// A node handles one input.
     fn handle(&self, node: &mut dyn AnyNode, input: Input, step: &mut Step);
     /// The same, but the citations of these rules keep their facts even if tracing is off.
-    #[doc(hidden)]
     fn handle_keeping_facts(
         &self,
         node: &mut dyn AnyNode,
@@ -209,22 +205,18 @@ pub trait AnyProtocol: Sync {
         Vec::new()
     }
     /// The replies that the running nodes are still collecting, from which Why? makes its roll call.
-    #[doc(hidden)]
     fn rounds(&self, _ghost: &AnyGhost, _witness: &dyn Witness, _focus: Focus) -> Vec<Round> {
         Vec::new()
     }
     /// The unfinished work that is neither an election, an entry nor a client's call.
-    #[doc(hidden)]
     fn task(&self, _ghost: &AnyGhost, _witness: &dyn Witness) -> Option<Task> {
         None
     }
     /// What its users see, if that is more than a log or a chosen value.
-    #[doc(hidden)]
     fn outcomes(&self, _: &AnyGhost, _: &dyn Witness, _cuts: &[(NodeId, NodeId)]) -> Vec<Outcome> {
         Vec::new()
     }
     /// How long it may take until a timer that is running now has its effect, if that is much longer than an election.
-    #[doc(hidden)]
     fn patience(&self, _ghost: &AnyGhost, _witness: &dyn Witness) -> Micros {
         Micros::ZERO
     }
@@ -233,7 +225,6 @@ pub trait AnyProtocol: Sync {
         Vec::new()
     }
     /// The same, but it may lack the entries outside the window.
-    #[doc(hidden)]
     fn decided_in(&self, ghost: &AnyGhost, _window: &Window) -> Vec<LogCell> {
         self.decided(ghost)
     }
@@ -244,7 +235,6 @@ pub trait AnyProtocol: Sync {
     /// The configuration that the latest leader uses, or `None` while it is the initial one.
     fn members<'g>(&self, ghost: &'g AnyGhost) -> Option<&'g Configuration>;
     /// The configuration that a node uses, or without a node the committed one.
-    #[doc(hidden)]
     fn membership(
         &self,
         ghost: &AnyGhost,
@@ -272,7 +262,6 @@ pub trait AnyProtocol: Sync {
 
 impl dyn AnyProtocol + '_ {
     /// Rejects an option that makes no sense for this protocol.
-    #[doc(hidden)]
     pub fn check_option(&self, option: &str) -> Result<(), String> {
         let name = self.profile().name;
         let refused = |why| Err(format!("{option} cannot be set for {name}, because {why}"));
@@ -280,7 +269,6 @@ impl dyn AnyProtocol + '_ {
     }
 
     /// Rejects a cluster whose size this protocol does not support.
-    #[doc(hidden)]
     pub fn check_size(&self, cluster: &Cluster) -> Result<(), String> {
         let (title, size) = (self.profile().title, cluster.size());
         match self.refusals().sizes.filter(|_| !self.refusals().allow_size(size)) {
@@ -317,12 +305,10 @@ pub trait Witness {
     /// The committed command at a zero-based position.
     fn committed(&self, position: usize) -> Option<&(Origin, Command)>;
     /// The rules that are switched off.
-    #[doc(hidden)]
     fn rules_off(&self) -> &[&'static Rule] {
         &[]
     }
     /// The replies that each client has counted last, if clients wait for matching ones.
-    #[doc(hidden)]
     fn replies(&self) -> &[Replies] {
         &[]
     }

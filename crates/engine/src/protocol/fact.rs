@@ -20,21 +20,16 @@ pub struct Citation {
     /// The nodes that it counted, if it reached a quorum.
     pub counted: Option<Counted>,
     /// One bit for each of the facts, which is set if it names nodes.
-    #[doc(hidden)]
     pub names_nodes: u64,
     /// The line of code that cited the rule, which Why? shows.
-    #[doc(hidden)]
     pub site: Site,
     /// True if its sentence describes a send, but the message has to wait for an fsync.
-    #[doc(hidden)]
     pub is_unsent: bool,
     /// True if a service describes the step in its own words, so that this citation has no sentence.
-    #[doc(hidden)]
     pub is_retold: bool,
 }
 
 /// A place in the source code. Two citations are equal wherever they were made.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Site(Option<&'static Location<'static>>);
 

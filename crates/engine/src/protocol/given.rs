@@ -6,12 +6,10 @@ use super::erased::AnyStable;
 use super::options::{OptionSpec, OptionValue};
 
 /// The signs that exercises print for a position in a log that has no entry.
-#[doc(hidden)]
 pub const HOLES: [&str; 3] = ["_", "-", "?"];
 
 /// The key whose timestamp a variable states, as in `timestamp.x`. It is empty for a plain
 /// `timestamp`, which belongs to the value before it.
-#[doc(hidden)]
 pub fn timestamp_key(variable: &str) -> Option<&str> {
     let (name, key) = variable.split_once('.').unwrap_or((variable, ""));
     let names = ["timestamp", "ts", "version", "tag"];
@@ -25,7 +23,6 @@ pub(crate) fn is_blank(word: &str) -> bool {
 }
 
 /// A write that began before the run, and whose value is on a given disk.
-#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct GivenWrite {
     pub(crate) key: String,
@@ -65,7 +62,6 @@ pub struct Stated {
 
 impl Stated {
     /// No values yet, in a scenario that sets these options.
-    #[doc(hidden)]
     pub fn with_options(options: &[(String, String)]) -> Stated {
         Stated { options: options.to_vec(), ..Stated::default() }
     }

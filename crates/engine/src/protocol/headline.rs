@@ -23,7 +23,6 @@ pub type Headline<P> = (&'static str, fn(&Present<P>) -> Option<HeadlineFacts>);
 
 /// What a headline is about, where other code has to know that.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum About {
     /// Anything else.
     #[default]
@@ -131,14 +130,11 @@ pub struct Count {
     /// The phases of the election or request that it belongs to.
     pub checklist: Option<Checklist>,
     /// A joint configuration has two groups of voters. The other fields count the weaker group, and this one the other.
-    #[doc(hidden)]
     pub other_group: Option<OtherGroup>,
 }
 
 /// The part of a [`Count`] that is about the second group of a joint configuration.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct OtherGroup {
     pub is_old: bool,
     pub known: NodeSet,
@@ -148,7 +144,6 @@ pub struct OtherGroup {
 
 /// The phases of an election or a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Checklist {
     /// What they are the phases of: "Writing x←1".
     pub title: String,
@@ -236,7 +231,6 @@ impl Count {
     }
 
     /// Counts toward a quorum of a configuration, and leaves out the nodes that have no vote. In `enough`, `{n}` is that quorum.
-    #[doc(hidden)]
     pub fn among(
         members: &Membership,
         kind: QuorumKind,
@@ -255,13 +249,11 @@ impl Count {
     }
 
     /// The nodes that the counting node knows about, in both groups of a joint configuration.
-    #[doc(hidden)]
     pub fn in_all_groups(&self) -> NodeSet {
         self.other_group.map_or(self.known, |other| self.known | other.known)
     }
 
     /// The count in digits: "2 of 3", or "2 of 3 old and 1 of 3 new".
-    #[doc(hidden)]
     pub fn share(&self) -> String {
         let share = |known: NodeSet, all: usize| tr!("{have} of {all}", have = known.len(), all);
         let own = share(self.known, self.of);

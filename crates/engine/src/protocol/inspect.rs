@@ -23,18 +23,15 @@ pub trait Inspect {
     /// A variable by the paper's name.
     fn variable(&mut self, name: &'static str, value: &dyn Variable);
     /// A variable that is too large to compute its digest after every event.
-    #[doc(hidden)]
     fn large_variable(&mut self, name: &'static str, value: &dyn LargeVariable) {
         self.variable(name, value);
     }
     /// A variable for which an earlier release showed `earlier`. Fingerprints still use that value,
     /// so that the links of that release stay valid.
-    #[doc(hidden)]
     fn corrected(&mut self, name: &'static str, value: &dyn Variable, _earlier: &dyn Variable) {
         self.variable(name, value);
     }
     /// The items of the variable that was just visited, if it is a list that grows with the run.
-    #[doc(hidden)]
     #[inline(always)]
     fn items(&mut self, _name: &'static str, _items: &dyn SharedList) {}
 }
@@ -46,7 +43,6 @@ pub trait Variable {
     /// A number that changes when it does.
     fn digest(&self) -> u64;
     /// Like the digest, but it may be cheaper to compute, because fingerprints do not depend on it.
-    #[doc(hidden)]
     fn version(&self) -> u64 {
         self.digest()
     }
@@ -57,7 +53,6 @@ pub trait Variable {
 }
 
 /// A variable whose copies share their memory, so that copying and comparing it costs less than hashing it.
-#[doc(hidden)]
 pub trait LargeVariable: Variable + Any {
     /// A copy of its current value.
     fn copy(&self) -> Rc<dyn LargeVariable>;
@@ -276,12 +271,10 @@ pub struct NodeView {
     /// The index of the node that it votes for during a leader election.
     pub votes_for: Option<usize>,
     /// Its latest vote, if the protocol's elections rank the candidates.
-    #[doc(hidden)]
     pub vote: Option<super::ranking::VoteView>,
     /// Its log, in order; an index without an entry below the last one is a gap.
     pub log: Vec<LogCell>,
     /// The result of [`NodeView::committed`], if the log lacks the entries outside a window.
-    #[doc(hidden)]
     pub committed_prefix: Option<u64>,
     /// The entries that it has received and holds only in memory, outside its log.
     pub buffered: Vec<LogCell>,
@@ -290,26 +283,20 @@ pub struct NodeView {
     /// The last index that a snapshot covers, or 0 if there is no snapshot.
     pub covered: u64,
     /// The last index of the entries that it has received as a snapshot, if its log still lists them.
-    #[doc(hidden)]
     pub received_snapshot: u64,
     /// Its view of the configuration, if the membership can change.
     pub members: Option<MembersView>,
     /// What it is in the cluster's configuration, which it may not know. It is `None` for a founder until the membership changes.
-    #[doc(hidden)]
     pub standing: Option<super::membership::Standing>,
     /// Its part in a transaction, if the protocol commits one.
-    #[doc(hidden)]
     pub transaction: Option<Box<TransactionView>>,
     /// Its latest proposal, if it is a proposer that has made one.
-    #[doc(hidden)]
     pub proposal: Option<Box<ProposalView>>,
     /// The certificates that it is collecting or has collected, if the protocol signs its messages.
-    #[doc(hidden)]
     pub certificates: Option<Vec<Signatures>>,
 }
 
 /// A certificate, as a row of signatures.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Signatures {
     /// The name of the message that they sign.
@@ -344,7 +331,6 @@ pub struct MembersView {
     /// The index, if it is an entry.
     pub entry: Option<u64>,
     /// True if the groups are the old and the new members of one joint configuration.
-    #[doc(hidden)]
     pub has_joint_groups: bool,
 }
 
@@ -458,9 +444,7 @@ pub enum PhaseState {
 }
 
 /// What a proposer knows about its latest proposal.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ProposalView {
     /// The proposal's number.
     pub epoch: Epoch,
@@ -503,7 +487,6 @@ pub struct BallotCell {
     /// The request to accept the value.
     pub accept: Option<RequestStatus>,
     /// True if the proposer has counted the acceptor's promise.
-    #[doc(hidden)]
     pub is_counted: bool,
 }
 
@@ -557,10 +540,8 @@ pub struct LogCell {
     /// True if this node itself knows it to be committed.
     pub committed: bool,
     /// The kind of command behind the label.
-    #[doc(hidden)]
     pub kind: CommandKind,
     /// The zxid behind the number, in ZAB.
-    #[doc(hidden)]
     pub origin: Option<Origin>,
 }
 

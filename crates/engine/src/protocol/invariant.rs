@@ -2,7 +2,6 @@
 
 mod titles;
 
-#[doc(hidden)]
 pub use titles::in_plain_words;
 pub use titles::title;
 
@@ -84,17 +83,14 @@ pub trait Witness<P: Protocol> {
     /// A node's durable state on its disk.
     fn disk(&self, node: NodeId) -> &P::Stable;
     /// The rules that are switched off.
-    #[doc(hidden)]
     fn rules_off(&self) -> &[&'static super::rule::Rule] {
         &[]
     }
     /// True unless a rule is switched off.
-    #[doc(hidden)]
     fn enforces(&self, rule: &'static super::rule::Rule) -> bool {
         !self.rules_off().contains(&rule)
     }
     /// The replies that each client has counted last, if clients wait for matching ones.
-    #[doc(hidden)]
     fn replies(&self) -> &[Replies] {
         &[]
     }

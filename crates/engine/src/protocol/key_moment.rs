@@ -14,7 +14,6 @@ use super::value::Value;
 
 /// The record of a key moment.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct KeyMoment {
     /// The step in which it happened.
     pub step: u64,
@@ -33,7 +32,6 @@ pub struct KeyMoment {
     /// The deciding count.
     pub count: Option<Count>,
     /// The comparison of two votes that decided it.
-    #[doc(hidden)]
     pub ranking: Option<Ranking>,
     /// False if playback goes on, as it does for the same moment at another node.
     pub holds: bool,
@@ -43,7 +41,6 @@ pub struct KeyMoment {
 
 /// A sentence with facts in braces, and what it claims.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Phrase {
     /// The English template.
     pub says: &'static str,
@@ -117,7 +114,6 @@ impl KeyMoment {
 }
 
 /// The step that has just been taken, which a protocol examines for a key moment.
-#[non_exhaustive]
 pub struct LastStep<'a> {
     /// Its number.
     pub number: u64,

@@ -21,7 +21,6 @@ pub struct Leadership {
     /// Where the picture finds the leader's positions in its followers' logs.
     pub pointers: Option<Pointers>,
     /// The latest entries that the leader keeps in memory for its followers, if it keeps only some.
-    #[doc(hidden)]
     pub recent_log: Option<RecentLog>,
     /// The ID of a rule without which half of the nodes count as a quorum.
     pub majority_rule: Option<&'static str>,
@@ -51,7 +50,6 @@ impl Leadership {
 
 /// Whether some nodes direct the others.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Direction {
     /// Every node applies the commands of its own clients, in its own order.
     Leaderless,
@@ -73,7 +71,6 @@ pub struct Votes {
 /// The variables in which a leader keeps its position in each follower's log. Each maps the names of
 /// nodes to indexes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Pointers {
     /// The last entry that is known to match the leader's.
     pub matched: &'static str,
@@ -89,9 +86,7 @@ impl Pointers {
 }
 
 /// The end of its log from which a leader repairs the logs of its followers.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct RecentLog {
     /// Its name in the real system.
     pub name: &'static str,

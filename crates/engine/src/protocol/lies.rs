@@ -24,7 +24,6 @@ pub struct Lies<P: Protocol> {
 pub type Tell<P> = fn(&mut <P as Protocol>::Message, (&str, &str), &Liar<P>) -> Result<(), String>;
 
 /// A field that the menus of some messages name.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 pub struct Field {
     pub name: &'static str,
@@ -43,7 +42,6 @@ impl Field {
 }
 
 /// The notation of a field's value.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {
     Number,

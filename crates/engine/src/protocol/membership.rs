@@ -138,9 +138,7 @@ impl Hash for Configuration {
 }
 
 /// Who is a member and what a quorum is, as a protocol [declares](super::Protocol::membership) it for one node.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Membership {
     /// The voters, or in a joint configuration the new voters.
     pub voters: NodeSet,
@@ -211,9 +209,7 @@ impl Membership {
 }
 
 /// What a server is in a [`Membership`].
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Standing {
     Voter,
     Learner,

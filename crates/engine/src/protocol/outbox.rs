@@ -104,7 +104,6 @@ pub enum Effect {
     Exit,
     /// Moves this step's citations of some rules to the step in which the node's writes reach its
     /// disk. It does nothing if the fsync takes no time.
-    #[doc(hidden)]
     HoldCitations {
         /// The rules whose citations wait.
         rules: &'static [&'static Rule],

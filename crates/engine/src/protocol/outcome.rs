@@ -6,7 +6,6 @@ use super::cluster::NodeId;
 
 /// One thing that the users see, in sentences of the reader's language.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub struct Outcome {
     /// The client that it is about, or `None` if it concerns all of them.
     pub client: Option<NodeId>,

@@ -9,7 +9,6 @@ use crate::translation::msg;
 
 /// One round of messages, such as PBFT's Prepare phase.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct MessagePhase {
     /// Its English name.
     pub name: &'static str,
@@ -28,7 +27,6 @@ pub struct MessagePhase {
 
 /// What a quorum in a phase decides.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct PhaseOutcome {
     /// The kind of the key moment's count.
     pub count: CountKind,
@@ -85,7 +83,6 @@ impl MessagePhase {
     }
 
     /// The quorum of this phase that a step's citations report, if there is one.
-    #[doc(hidden)]
     pub fn cited_quorum(&self, citations: &[Citation], cluster: &Cluster) -> Option<Count> {
         let (rule, fact) = self.quorum_rule?;
         let citation = citations.iter().find(|it| it.rule == rule)?;

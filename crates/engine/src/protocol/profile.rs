@@ -109,7 +109,6 @@ impl Profile {
 
     /// True if its lab shows the clients' history from the start. A register with quorums has no log, so only that history
     /// shows what it guarantees.
-    #[doc(hidden)]
     pub fn shows_history(&self) -> bool {
         self.has_read_and_write_quorums()
     }
@@ -119,7 +118,6 @@ impl Profile {
     }
 
     /// The options of its extensions without the quorum sizes, for a system that is built on it and counts majorities.
-    #[doc(hidden)]
     pub fn majority_extensions(&self) -> impl Iterator<Item = &'static OptionSpec> + use<> {
         self.extensions.iter().copied().filter(|option| option.kind != OptionKind::Quorum)
     }
@@ -180,13 +178,11 @@ impl Profile {
     }
 
     /// True if it is known that some nodes direct the others.
-    #[doc(hidden)]
     pub const fn is_led(&self) -> bool {
         matches!(self.direction(), Direction::Led)
     }
 
     /// True if it is known that all nodes are alike.
-    #[doc(hidden)]
     pub const fn is_leaderless(&self) -> bool {
         matches!(self.direction(), Direction::Leaderless)
     }
@@ -203,7 +199,6 @@ impl Profile {
     }
 
     /// True if an entry is identified by its zxid, so that two entries never compete for an index.
-    #[doc(hidden)]
     pub fn has_zxids(&self) -> bool {
         self.domains.iter().any(|(_, it)| matches!(it, Domain::Entries(Numbering::Zxid)))
     }
@@ -254,7 +249,6 @@ impl Messages {
 
 /// The picture in a lab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Picture {
     /// The nodes in a ring, with their logs.
     Ring,
@@ -274,7 +268,6 @@ pub enum Picture {
 
 /// An action that a lab's bar offers next to Write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum MainAction {
     /// A client reads from any node.
     Read,

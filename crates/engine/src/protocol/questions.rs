@@ -9,7 +9,6 @@ use crate::translation::msg;
 
 /// The facts that decide what can be asked about a protocol, and how its state is typed.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Questions {
     /// The words, in lower case, with which a question may name the protocol.
     pub names: &'static [&'static str],
@@ -99,7 +98,6 @@ impl Default for Questions {
 
 /// A question that a protocol words itself.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Outcome {
     /// Its name in links, which must never change.
     pub id: &'static str,
@@ -155,7 +153,6 @@ impl Outcome {
 
 /// The facts about an election.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Election {
     /// The variable with the term, epoch or ballot in which a leader leads.
     pub term: &'static str,
@@ -173,7 +170,6 @@ pub struct Election {
 /// The phases in which an elected leader agrees on a term and a log with its followers. Until they
 /// end, a follower may have another term than its leader.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Synchronization {
     /// The condition that a leader has its new term.
     pub has_term: &'static str,
@@ -185,7 +181,6 @@ pub struct Synchronization {
 
 /// The facts about a replicated log.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Replication {
     /// The kind of number that an entry carries.
     pub numbering: Numbering,
@@ -216,7 +211,6 @@ pub enum Commit {
 
 /// The variables of a protocol in which proposers compete for a single value.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Proposals {
     /// The value that a proposer started with.
     pub own: &'static str,
@@ -232,7 +226,6 @@ pub struct Proposals {
 
 /// The columns and the hints of the grid for a starting state.
 #[derive(Clone, Copy, Debug, Default)]
-#[non_exhaustive]
 pub struct Grid {
     /// The variable that has a cell for each entry, if there is one.
     pub list: Option<&'static str>,

@@ -39,7 +39,6 @@ pub static WRITE_QUORUM: OptionSpec = OptionSpec {
     description: "W, the number of replicas that must acknowledge a Store: a majority, or a number of nodes. The size is fixed once the run has started.",
 };
 /// Every option that sets a quorum size, with the kind of quorum.
-#[doc(hidden)]
 pub static SIZE_OPTIONS: [(&OptionSpec, QuorumKind); 4] = [
     (&ELECTION_QUORUM, QuorumKind::Election),
     (&COMMIT_QUORUM, QuorumKind::Commit),
@@ -53,7 +52,6 @@ pub static QUORUM_OPTIONS: &[&OptionSpec] = &[&ELECTION_QUORUM, &COMMIT_QUORUM];
 pub const MAJORITY: &str = "majority";
 
 /// The two kinds of quorum, which differ only if their sizes are flexible.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum QuorumKind {
     Election,
@@ -84,13 +82,11 @@ impl QuorumSizes {
     }
 
     /// The number of voters, out of this many, in a quorum of this kind.
-    #[doc(hidden)]
     pub fn size(self, kind: QuorumKind, voters: usize) -> usize {
         self.size_or(kind, voters, voters / 2 + 1)
     }
 
     /// The size that is set for this many voters, or else `majority`.
-    #[doc(hidden)]
     pub fn size_or(self, kind: QuorumKind, voters: usize, majority: usize) -> usize {
         let applies = self.voters.is_none_or(|own| usize::from(own) == voters);
         let size = if kind == QuorumKind::Election { self.election } else { self.commit };
@@ -112,13 +108,11 @@ impl QuorumSizes {
     }
 
     /// True if they are the read and write quorums of a register.
-    #[doc(hidden)]
     pub fn are_read_and_write(self) -> bool {
         self.are_read_and_write
     }
 
     /// True if two candidates can win the same epoch, because two election quorums need not intersect.
-    #[doc(hidden)]
     pub fn can_elect_two(self, voters: usize) -> bool {
         self.shares_epochs && 2 * self.election(voters) <= voters
     }

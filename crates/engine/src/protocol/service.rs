@@ -59,12 +59,10 @@ pub trait AnyService {
     /// Describes the step in which a client is given a command, or returns `None` if the client simply sends it.
     fn told(&self, client: ClientId, operation: &Operation) -> Option<String>;
     /// A command as it is typed into the service's own tool, if that differs from a scenario's words.
-    #[doc(hidden)]
     fn as_typed(&self, _: &Operation) -> Option<String> {
         None
     }
     /// Says so if a command cannot do what its client means it to do. Only an observer can know that.
-    #[doc(hidden)]
     fn caveat(&self, _: &AnyGhost, _: &Cluster, _: ClientId, _: &Operation) -> Option<String> {
         None
     }
@@ -128,7 +126,6 @@ impl Payload {
     }
 
     /// Like [`Payload::new`], for a command that pictures treat in a special way.
-    #[doc(hidden)]
     pub fn of_kind(
         value: impl Any,
         text: String,
@@ -139,7 +136,6 @@ impl Payload {
     }
 
     /// The kind that it was created with.
-    #[doc(hidden)]
     pub fn kind(&self) -> &CommandKind {
         &self.0.kind
     }

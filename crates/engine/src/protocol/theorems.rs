@@ -18,7 +18,6 @@ use crate::translation::{lookup, tr};
 
 /// What a protocol can prove.
 #[derive(Clone, Copy)]
-#[non_exhaustive]
 pub struct Theorems {
     /// The reasons for its invariants. The first also stands for all of them together.
     pub invariants: &'static [Theorem],
@@ -51,7 +50,6 @@ impl Theorems {
 }
 
 /// A reason that does not depend on the details of a state.
-#[non_exhaustive]
 pub struct Theorem {
     /// The invariants that follow from it.
     pub proves: &'static [&'static str],
@@ -65,7 +63,6 @@ pub struct Theorem {
 
 /// A kind of run in which a rule stops a violation.
 #[derive(Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Demonstration {
     /// The condition at the end of the run.
     pub condition: &'static str,
@@ -74,7 +71,6 @@ pub struct Demonstration {
 }
 
 /// A rule that stops a candidate.
-#[non_exhaustive]
 pub struct Obstacle {
     pub rule: &'static Rule,
     /// True if the candidate follows the rule, and false if its voters do.
@@ -85,7 +81,6 @@ pub struct Obstacle {
 
 /// The reason why a goal is out of reach.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Argument {
     pub reason: String,
     pub source: &'static str,
@@ -100,7 +95,6 @@ pub struct Argument {
 
 /// The nodes that would treat a candidate alike.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Vote {
     pub nodes: Vec<NodeId>,
     pub is_granted: bool,

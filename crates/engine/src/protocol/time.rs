@@ -24,7 +24,6 @@ impl Micros {
     }
 
     /// A duration as a sentence gives it: "0.25 ms", "136 ms" or "1.5 s".
-    #[doc(hidden)]
     pub fn in_prose(self) -> String {
         match self.0 {
             ..10_000 => self.in_millis(),

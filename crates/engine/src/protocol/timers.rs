@@ -4,7 +4,6 @@ use crate::translation::msg;
 
 /// The purpose of a timer, and the label of the button that fires it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct TimerSpec {
     /// Its name in scenarios, as [`Timer::name`](super::Timer::name) returns it.
     pub name: &'static str,
@@ -17,10 +16,8 @@ pub struct TimerSpec {
     /// True if a follower gives up on its leader when it fires.
     pub watches_leader: bool,
     /// The option that sets its length instead, until a new leader has synchronized its followers.
-    #[doc(hidden)]
     pub startup_option: Option<&'static str>,
     /// The switch that makes its length random, so that rivals do not retry in step.
-    #[doc(hidden)]
     pub backoff_option: Option<&'static str>,
 }
 
@@ -66,7 +63,6 @@ impl TimerSpec {
 
 /// The purpose of a timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum TimerKind {
     /// The node tries to become the leader. A scenario can set this timer's length for one node.
     Election,

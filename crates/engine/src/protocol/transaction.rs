@@ -81,7 +81,6 @@ pub struct ParticipantView {
 
 impl TransactionView {
     /// True for a coordinator that has forgotten the transaction, and so takes it to have aborted.
-    #[doc(hidden)]
     pub fn has_presumed_abort(&self) -> bool {
         self.request == Some(RequestStatus::Forgotten)
     }

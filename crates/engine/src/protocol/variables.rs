@@ -42,7 +42,6 @@ impl Variables {
     };
 
     /// What a variable is declared to hold.
-    #[doc(hidden)]
     pub fn contents_of(&self, name: &str, is_global: bool) -> Option<Contents> {
         let globals = if is_global { self.global_contents } else { &[] };
         let row = globals.iter().chain(self.contents).find(|(known, _)| *known == name);
@@ -65,7 +64,6 @@ pub struct ProposalVariables {
 
 /// The kind of a variable's values, other than `none`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Contents {
     /// Any text, or another kind of value on each role.
     Anything,

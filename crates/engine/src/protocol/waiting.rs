@@ -12,7 +12,6 @@ use std::rc::Rc;
 
 /// Selects among a node's pending entries and calls, of which there can be thousands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Focus {
     /// The oldest one that is more than a no-op.
     Oldest,
@@ -43,7 +42,6 @@ impl Focus {
 
 /// What a round is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Purpose {
     /// The counting node wants to become the leader.
     Candidacy,
@@ -59,7 +57,6 @@ pub enum Purpose {
 
 /// The part that a message plays in a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Part {
     /// It asks its receiver for a reply.
     Request,
@@ -80,7 +77,6 @@ type PartOf = Rc<dyn Fn(&AnyMessage) -> Option<Part>>;
 
 /// The replies that one node is still collecting.
 #[derive(Clone)]
-#[non_exhaustive]
 pub struct Round {
     pub purpose: Purpose,
     /// The node that counts.
@@ -179,7 +175,6 @@ impl Round {
 
 /// Unfinished work that is neither an election, an entry nor a client's call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Task {
     /// The English sentence that says what has not happened.
     pub pending: &'static str,

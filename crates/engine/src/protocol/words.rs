@@ -40,7 +40,6 @@ pub struct Words {
     /// A comparison's result after a failover, which the time follows.
     pub failover: &'static str,
     /// The label of entries that a node has cut off its log.
-    #[doc(hidden)]
     pub truncated: &'static str,
     /// The leader after a verb, as on the Crash button. If it is `None`, the leader's role decides.
     pub leader_as_object: Option<&'static str>,
@@ -79,7 +78,6 @@ impl Words {
     };
 
     /// A leader that has this role and this name, as the object of a verb: "leader A".
-    #[doc(hidden)]
     pub fn name_leader(&self, role: &str, name: &str) -> String {
         let text = self.leader_as_object.unwrap_or_else(|| defaults::leader_as_object(role));
         fill(text, &[&name])

@@ -98,7 +98,6 @@ impl Clients {
     }
 
     /// The node to which a client last sent a command. Unlike its `target`, a redirect does not change it.
-    #[doc(hidden)]
     pub fn asked(&self, client: ClientId) -> Option<NodeId> {
         self.asked.get(&client).copied()
     }

@@ -90,7 +90,6 @@ impl Consequences {
     }
 
     /// True if the call was sent more than once.
-    #[doc(hidden)]
     pub fn was_retried(&self, call: CallId) -> bool {
         matches!(self.fates.get(&call), Some(None))
     }

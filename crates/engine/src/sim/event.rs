@@ -146,7 +146,6 @@ pub struct Event {
     /// The timer that fired, by name.
     pub timer: Option<&'static str>,
     /// The purpose of that timer.
-    #[doc(hidden)]
     pub timer_kind: Option<TimerKind>,
     /// Its cause, whoever chose its instant.
     pub cause: Cause,
@@ -166,7 +165,6 @@ pub struct Event {
     pub stopped: Vec<MessageLabel>,
     /// The sender, the receiver and the kind of each message that arrived at once, because clients
     /// have no network. They are collected only if tracing is on.
-    #[doc(hidden)]
     pub immediate: Vec<(Endpoint, Endpoint, &'static str)>,
     /// True if some node became a leader in it.
     pub elected: bool,

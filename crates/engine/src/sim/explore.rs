@@ -36,12 +36,9 @@ mod worlds;
 pub use ahead::{Job, Threads};
 pub use bounds::Bounds;
 pub use footprint::Footprint;
-#[doc(hidden)]
 pub use guided::{Aim, Guided};
 pub use moves::VALUES;
-#[doc(hidden)]
 pub use moves::{first_request, is_asked, request};
-#[doc(hidden)]
 pub use need::{Need, NodeTest};
 pub use worlds::is_bound_to;
 

@@ -11,7 +11,6 @@ mod replay;
 
 pub use branches::{Annotation, AnnotationKind, Branch, HistoryPoint};
 pub use compare::{Comparison, Difference};
-#[doc(hidden)]
 pub use palette::Palette;
 
 use super::action::{Action, DiskAction};
@@ -192,25 +191,21 @@ impl History {
     }
 
     /// The steps of the current branch that are key moments at which playback holds, in order.
-    #[doc(hidden)]
     pub fn key_moments(&self) -> Vec<u64> {
         self.branches.key_moments(self.current)
     }
 
     /// The steps of the current branch after which an option was set.
-    #[doc(hidden)]
     pub fn steps_with_settings(&self) -> Vec<u64> {
         self.branches.settings(self.current)
     }
 
     /// The colors of the terms, epochs or ballots on the current branch.
-    #[doc(hidden)]
     pub fn palette(&self) -> Palette {
         self.palette_at(self.world.steps())
     }
 
     /// The same colors, for the scene of another step.
-    #[doc(hidden)]
     pub fn palette_at(&self, step: u64) -> Palette {
         self.branches.0[self.current].palette.at(step)
     }
@@ -224,7 +219,6 @@ impl History {
     }
 
     /// The number of the message that reaches its receiver in the next step, if there is one.
-    #[doc(hidden)]
     pub fn next_arrival(&self) -> Option<u64> {
         let Some(record) = self.record(self.world.steps() + 1) else {
             return self.world.next_arrival();
@@ -238,7 +232,6 @@ impl History {
     }
 
     /// The world after the next step, if there is one. The history itself stays where it is.
-    #[doc(hidden)]
     pub fn next_world(&self) -> Option<World> {
         let mut world = self.world.clone();
         self.step_ahead(&mut world)?;
@@ -246,7 +239,6 @@ impl History {
     }
 
     /// Takes the current branch's next step in a copy of its world.
-    #[doc(hidden)]
     pub fn step_ahead(&self, copy: &mut World) -> Option<Event> {
         self.branches.replay_step(self.current, copy, false)
     }
@@ -287,7 +279,6 @@ impl History {
     }
 
     /// The same for the branch at this index.
-    #[doc(hidden)]
     pub fn annotations_of(&self, branch: usize) -> Vec<&Annotation> {
         let mut all = Vec::new();
         for (index, shared) in self.branches.ancestry(branch).into_iter().rev() {

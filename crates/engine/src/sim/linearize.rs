@@ -6,7 +6,6 @@
 mod order;
 mod search;
 
-#[doc(hidden)]
 pub use order::{Finding, LinearizationPoint, order};
 
 use crate::protocol::cluster::ClientId;
@@ -72,7 +71,6 @@ pub fn check(calls: &[CallRecord], budget: u64) -> Verdict {
 }
 
 /// The key that an operation touches, and the value that it writes there unless it reads.
-#[doc(hidden)]
 pub fn access(operation: &Operation) -> Option<(&str, Option<&str>)> {
     match operation {
         Operation::Put { key, value } => Some((key, Some(value))),

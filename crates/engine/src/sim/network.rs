@@ -218,7 +218,6 @@ pub struct Packet {
     /// True if its sender is Byzantine, and has changed it.
     pub is_changed: bool,
     /// The content before its first change, if it has been changed.
-    #[doc(hidden)]
     pub honest: Option<Rc<Body>>,
 }
 

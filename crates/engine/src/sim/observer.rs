@@ -142,13 +142,11 @@ impl Observer {
     }
 
     /// The first node that was elected after a step.
-    #[doc(hidden)]
     pub fn next_leader(&self, step: u64) -> Option<NodeId> {
         self.elections.iter().find(|(elected_in, ..)| *elected_in > step).map(|(.., node)| *node)
     }
 
     /// The number of elections that were won at or after a time.
-    #[doc(hidden)]
     pub fn elections_since(&self, time: Micros) -> usize {
         self.elections.iter().rev().take_while(|(_, at, _)| *at >= time).count()
     }

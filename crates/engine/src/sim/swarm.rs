@@ -14,7 +14,6 @@ pub mod schedule;
 pub mod shrink;
 pub mod trial;
 
-#[doc(hidden)]
 pub use liars::Liars;
 
 use super::action::Action;
@@ -312,7 +311,6 @@ pub fn record(
 }
 
 /// The setup of a seed's run, and its turns until the faults end: an action, or `None` for the next event.
-#[doc(hidden)]
 pub fn turns(
     protocol: &'static dyn AnyProtocol,
     seed: u32,

@@ -90,7 +90,6 @@ impl TraceLine {
     }
 
     /// The sentence in which a leader steps down, if one does.
-    #[doc(hidden)]
     pub fn step_down(&self) -> Option<&Sentence> {
         self.event.stepped_down?;
         let cited = self.sentences.iter().find(|it| it.rule.is_some_and(|it| it.ends_leadership));

@@ -91,7 +91,6 @@ pub struct Setup {
     /// The code that the nodes run, if it is a learner's own.
     pub code: Option<SharedCode>,
     /// True if a delay counts from a message's time of arrival, even if that has passed. The run of a random seed depends on it.
-    #[doc(hidden)]
     pub delays_from_due: bool,
 }
 
@@ -430,7 +429,6 @@ impl Host {
     }
 
     /// True if it runs and is not paused.
-    #[doc(hidden)]
     pub fn is_awake(&self) -> bool {
         self.process.is_some() && !self.paused
     }

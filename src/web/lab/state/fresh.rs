@@ -20,7 +20,6 @@ pub(super) struct Fresh {
 
 impl LabState {
     /// Treats the run as fresh, and plays it unless the reader has asked for stillness or nothing would happen.
-    #[doc(hidden)]
     pub fn start_fresh(&mut self) {
         if self.view_options.is_presenting {
             return;
@@ -61,7 +60,6 @@ impl LabState {
     }
 
     /// The headline and the sentence of a fresh service, whose start-up would mean nothing to a newcomer. A first election ends them.
-    #[doc(hidden)]
     pub fn introduction(&self) -> Option<(String, &'static str)> {
         let scene = &self.run.shown.scene;
         let fresh = self.fresh.as_ref().filter(|_| scene.service.is_some() && self.is_fresh())?;

@@ -243,7 +243,6 @@ impl LabState {
     }
 
     /// True if the clients' history is on the screen.
-    #[doc(hidden)]
     pub fn shows_history(&self) -> bool {
         let ViewOptions { view, shows_history, is_presenting, .. } = self.view_options;
         self.has_history()

@@ -15,7 +15,6 @@ use std::fmt;
 
 /// A valid order, or the calls that conflict and why. `quorarium run --json` prints the public fields.
 #[derive(Serialize)]
-#[non_exhaustive]
 pub struct Answer {
     /// `None` if the checker gave up.
     pub linearizable: Option<bool>,
@@ -44,7 +43,6 @@ pub struct Answer {
 }
 
 #[derive(Serialize)]
-#[non_exhaustive]
 pub struct NamedCall {
     /// A name that no other call has.
     pub name: String,
@@ -55,7 +53,6 @@ pub struct NamedCall {
 
 /// The values that a read returns in some valid order.
 #[derive(Serialize)]
-#[non_exhaustive]
 pub struct PossibleValues {
     /// The read's position in `calls`.
     pub call: usize,

@@ -74,7 +74,6 @@ impl Layout {
 
 impl Strip {
     /// The wide and the narrow size of [`Strip::draw_low`].
-    #[doc(hidden)]
     pub const LOW: [Frame; 2] =
         [Frame { width: 780, height: 152 }, Frame { width: 350, height: 160 }];
 
@@ -96,7 +95,6 @@ impl Strip {
     }
 
     /// Draws the strip low enough to go below a picture of the cluster.
-    #[doc(hidden)]
     pub fn draw_low(&self, frame: Frame) -> Vec<Shape> {
         self.diagram(Layout::low(frame)).0
     }

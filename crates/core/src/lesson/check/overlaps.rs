@@ -13,7 +13,6 @@ const SCALE: usize = 720_720;
 
 /// How well that guess does on some questions.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Overlaps {
     /// The number of choices of each question.
     sizes: Vec<usize>,

@@ -31,7 +31,6 @@ const ALWAYS: Parts = Parts::of(&[Part::EntryTerms, Part::LatestCard, Part::Late
 
 impl Player {
     /// True if this lesson takes a detail as known or has introduced it, or if the present picture asks for it.
-    #[doc(hidden)]
     pub fn has_introduced(&self, detail: Detail) -> bool {
         let asks = |picture: &Picture| {
             let counts = detail == Detail::Count
@@ -50,7 +49,6 @@ impl Player {
     }
 
     /// The picture at this place. `session` is the run that this player has played.
-    #[doc(hidden)]
     pub fn description(&self, session: &Session) -> Description {
         let kind = match self.scenarios_choice(session) {
             // The plain picture marks quorums only within configurations.

@@ -7,7 +7,6 @@ use crate::session::Session;
 impl Player {
     /// The latency of the slowest write that the part's script, its slider or its goals' buttons lead to. A diagram with this
     /// scale gets longer and shorter with its write. An error only ends the search early, because the reader's run reports it.
-    #[doc(hidden)]
     pub fn longest_write(&self) -> Micros {
         let Ok((mut player, mut session)) = Player::enter(self.lesson.clone(), self.part) else {
             return Micros::ZERO;

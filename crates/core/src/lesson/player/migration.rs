@@ -44,7 +44,6 @@ const OTHER_QUESTIONS: &[(&str, &[usize])] = &[
 impl Player {
     /// The record with the positions that its blocks have now. Returns `None` if it fits already, or if the script no longer
     /// reaches the state at which the reader stopped, unless the lesson is a built-in one. `open` opens the text of the reader's run.
-    #[doc(hidden)]
     pub fn migrate<S: Run>(&self, record: &Query, open: fn(&str) -> Option<S>) -> Option<Query> {
         if record.parsed("script") == Some(self.script_digest()) {
             return None;

@@ -15,7 +15,6 @@ use crate::sim::action::Action;
 
 impl Player {
     /// True if the script has come as far as this stop.
-    #[doc(hidden)]
     pub fn has_reached(&self, stop: &Stop) -> bool {
         let is_open =
             stop.kind == overview::Kind::Answer && self.pending() == Pending::Question(stop.block);
@@ -54,7 +53,6 @@ impl Player {
     }
 
     /// The first of the author's further writes that no client has sent yet.
-    #[doc(hidden)]
     pub fn next_write(&self, session: &Session) -> Option<String> {
         let is_sent = |command: &str| {
             let wanted = command.parse::<Operation>().ok();
@@ -95,7 +93,6 @@ impl Player {
     }
 
     /// The value that a what-if proposes: the author's first one that no proposer has yet, or else the last one that is not chosen.
-    #[doc(hidden)]
     pub fn next_value(&self, session: &Session) -> Option<String> {
         let values = self.values_in(&self.lesson.parts);
         let is_new = |wanted: &&String| {
@@ -149,7 +146,6 @@ impl Player {
     }
 
     /// The words of the headline in this block, once the reader has come to it.
-    #[doc(hidden)]
     pub fn headline_of(&self, block: usize) -> Option<&str> {
         Some(&self.headlines.iter().find(|it| it.block == block)?.words)
     }

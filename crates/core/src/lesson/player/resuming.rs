@@ -13,7 +13,6 @@ use crate::sim::history::HistoryPoint;
 
 impl Player {
     /// True if the reader has continued, chosen an answer, or made any progress with a goal.
-    #[doc(hidden)]
     pub fn has_begun(&self) -> bool {
         self.seen.iter().any(|block| match block {
             ShownBlock::Plain(_) => false,
@@ -24,7 +23,6 @@ impl Player {
     }
 
     /// What [`Player::resume`] needs, apart from the text of the run.
-    #[doc(hidden)]
     pub fn record(&self, run: &dyn Simulation) -> Query {
         let print_point = |point: &BranchPoint| print_point(point, run);
 
@@ -63,7 +61,6 @@ impl Player {
     /// Brings a player that has just entered its part on `script` to where it made a record, and
     /// moves it to `run`, the reader's run at that time. Returns false, and changes nothing, if
     /// the author has changed the script since.
-    #[doc(hidden)]
     pub fn resume(
         &mut self,
         record: &Query,

@@ -12,7 +12,6 @@ use crate::sim::history::HistoryPoint;
 
 /// The way back to a state from which the open goals can be reached.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Rewind {
     pub point: BranchPoint,
     /// The number of the reader's actions that it undoes.
@@ -25,7 +24,6 @@ pub struct Rewind {
 
 /// One of the reader's actions, and its place in the history.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct ReaderAction {
     pub action: Action,
     pub before: HistoryPoint,

@@ -17,7 +17,6 @@ use std::rc::Rc;
 
 /// What the reader is told about an attempt that has gone wrong.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Setback {
     /// The block of the goal.
     pub block: usize,
@@ -32,7 +31,6 @@ pub struct Setback {
 
 /// Actions that undo some of the reader's faults, after which a trial has reached the goal.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Repair {
     /// The words on its button: "Restart B".
     pub label: String,
@@ -69,20 +67,17 @@ enum Trouble {
 
 impl Player {
     /// What the last [`Player::review`] has found.
-    #[doc(hidden)]
     pub fn setback(&self) -> Option<&Setback> {
         self.review.as_ref()?.setback.as_ref()
     }
 
     /// True if the attempt has gone wrong, and no repair is known.
-    #[doc(hidden)]
     pub fn is_stuck(&self) -> bool {
         self.setback().is_some_and(|it| it.repair.is_none())
     }
 
     /// Judges the attempt, after [`Player::update_goals`]. `stall` is the reason why the cluster makes no progress, if the page
     /// has found one. During playback, a judgment is kept until the reader acts or another condition applies.
-    #[doc(hidden)]
     pub fn review(&mut self, run: &Session, stall: Option<&str>, is_playing: bool) {
         let previous = self.review.take();
         let Some(start) = self.goals_from.clone() else { return };
@@ -118,7 +113,6 @@ impl Player {
     }
 
     /// Judges the attempt by the author's conditions alone. Multi-Raft needs this, because its runs are too large for trials.
-    #[doc(hidden)]
     pub fn review_without_trials(&mut self, run: &dyn Simulation) {
         self.review = self.trouble(run).and_then(|trouble| {
             let (Trouble::Lost(place, reason) | Trouble::Stalled(place, reason)) = &trouble else {
@@ -136,7 +130,6 @@ impl Player {
     }
 
     /// Returns to the point that the setback offers. It uses a new branch, so that the reader's work is kept.
-    #[doc(hidden)]
     pub fn rewind(&mut self, session: &mut dyn Simulation) -> Result<(), PlayError> {
         let Some(rewind) = self.setback().and_then(|it| it.rewind.clone()) else { return Ok(()) };
         let returned = session.branch_off(&rewind.point, "rewind");
@@ -148,7 +141,6 @@ impl Player {
     }
 
     /// Starts the attempt again after the last goal that was reached, or before all goals if the damage is older than that.
-    #[doc(hidden)]
     pub fn try_again(&mut self, session: &mut dyn Simulation) -> Result<(), PlayError> {
         let rewind = self.setback().and_then(|it| it.rewind.as_ref());
         if rewind.is_some_and(|it| it.point.at < self.stop.at)

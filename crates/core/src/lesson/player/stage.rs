@@ -38,7 +38,6 @@ impl Player {
     }
 
     /// The count and the extras of the stage. Words that this release does not know leave the stage as it is.
-    #[doc(hidden)]
     pub fn emphasis(&self) -> Emphasis {
         self.emphasis_of(self.picture())
     }
@@ -57,31 +56,26 @@ impl Player {
     }
 
     /// The view that the author has chosen for this place.
-    #[doc(hidden)]
     pub fn view(&self) -> View {
         self.picture().map_or(View::Stage, Picture::view)
     }
 
     /// The range whose replicas a Multi-Raft picture marks.
-    #[doc(hidden)]
     pub fn range(&self) -> Option<RangeId> {
         self.emphasis().range().map(RangeId)
     }
 
     /// True if the latency of the last write is broken down next to the stage.
-    #[doc(hidden)]
     pub fn shows_latency(&self) -> bool {
         self.picture().is_some_and(Picture::shows_latency)
     }
 
     /// True if the clients' history is drawn below the stage.
-    #[doc(hidden)]
     pub fn shows_history(&self) -> bool {
         self.picture().is_some_and(Picture::shows_history)
     }
 
     /// True if the reader has come to the part's diagram. Below a caption, it lasts only for that caption.
-    #[doc(hidden)]
     pub fn shows_diagram(&self) -> bool {
         let lasts = |block: &&Block| !self.style.has_captions || belongs_to_caption(block);
         let blocks = self.blocks()[..self.seen.len()].iter().rev();
@@ -89,7 +83,6 @@ impl Player {
     }
 
     /// True if the picture outlines the quorums that elected a leader or committed an entry.
-    #[doc(hidden)]
     pub fn outlines_quorums(&self) -> bool {
         self.seen.contains(&ShownBlock::Plain(Block::Quorums))
     }
@@ -101,7 +94,6 @@ impl Player {
     }
 
     /// The classes with which the style sheets hide what the part does not show at this point.
-    #[doc(hidden)]
     pub fn classes(&self) -> String {
         let hides = &self.lesson.parts[self.part].hides;
         // The plain picture leaves out its own details.
@@ -117,7 +109,6 @@ impl Player {
     }
 
     /// The buttons that the author offers at this place for acting on the cluster.
-    #[doc(hidden)]
     pub fn controls(&self) -> &[Control] {
         let offers = |block: &ShownBlock| {
             matches!(block, ShownBlock::Goal(_) | ShownBlock::Plain(Block::Controls(_)))

@@ -43,13 +43,11 @@ struct Played {
 
 impl Player {
     /// True if the part's goals are played in turns.
-    #[doc(hidden)]
     pub fn has_turn(&self) -> bool {
         self.turn_block().is_some()
     }
 
     /// True if this part and all other parts of its lesson are challenges.
-    #[doc(hidden)]
     pub fn is_in_ladder(&self) -> bool {
         let is_turn = |block: &Block| matches!(block, Block::Turn(_));
         self.lesson.parts.iter().all(|part| part.blocks.iter().any(is_turn))
@@ -68,7 +66,6 @@ impl Player {
     }
 
     /// Performs a move and the turn. [`Player::update_goals`] then records the goals that hold. An error of the move has no block.
-    #[doc(hidden)]
     pub fn make_move(&mut self, action: &Statement, run: &mut Session) -> Result<(), PlayError> {
         self.forget_undone_moves(run);
         let (part, start) = (self.part, HistoryPoint::of(run.world()));
@@ -114,13 +111,11 @@ impl Player {
     }
 
     /// True if the reader has made a move that Undo can take back.
-    #[doc(hidden)]
     pub fn has_moves(&self) -> bool {
         !self.moves.played.is_empty()
     }
 
     /// Takes back the last move and its turn. It uses a new branch, because a step would otherwise replay the move.
-    #[doc(hidden)]
     pub fn undo(&mut self, run: &mut dyn Simulation) -> Result<(), PlayError> {
         let Some(last) = self.moves.played.last() else { return Ok(()) };
         let returned = run.branch_off(&BranchPoint { at: last.start, ..run.point() }, "undo");
@@ -132,7 +127,6 @@ impl Player {
     }
 
     /// The move whose turn the run is showing, as a clause, and the step before it.
-    #[doc(hidden)]
     pub fn shown_move(&self, run: &Session) -> Option<(String, u64)> {
         let played =
             self.moves.played.iter().rfind(|played| played.start.step <= run.position())?;
@@ -142,7 +136,6 @@ impl Player {
     }
 
     /// True if the reader has tried for so long that the goal may be hard to see, as when it is to run into a rule.
-    #[doc(hidden)]
     pub fn offers_explanation(&self) -> bool {
         let needed: usize = self.goals().map(|(_, goal)| parsed(&goal.task.solution).count()).sum();
         self.moves.tried >= PATIENCE.max(needed + SPARE_MOVES)
@@ -150,7 +143,6 @@ impl Player {
 
     /// The command or the value for the reader's next request: the first of the solution's and of the author's further `writes`
     /// that this branch does not have yet. A proposer that has to try again keeps its value.
-    #[doc(hidden)]
     pub fn next_request(&self, run: &Session) -> Option<String> {
         let content = |statement: Statement| match statement {
             Statement::Request { command, .. } => Some(command.to_string()),

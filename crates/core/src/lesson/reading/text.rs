@@ -13,7 +13,6 @@ const SHORT: usize = 58;
 
 /// Where the heading of a stop comes from. The numbers are those of blocks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Heading {
     Headline(usize),
     /// The question that this stop answers.
@@ -100,7 +99,6 @@ impl Reading {
     }
 
     /// The nodes that an argument has given a label so far, as in `look:B as the voter`. A later label comes first.
-    #[doc(hidden)]
     pub fn labels(&self, session: &Session) -> Vec<(usize, String)> {
         let label = |target: &String| {
             let (node, label) = target.split_once(" as ")?;

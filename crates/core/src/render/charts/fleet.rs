@@ -1,8 +1,6 @@
 //! A Multi-Raft cluster at one instant of its history: a square for each replica, and a summary in words.
 
-#[doc(hidden)]
 pub mod actions;
-#[doc(hidden)]
 pub mod few;
 mod outcome;
 pub mod range;
@@ -172,7 +170,6 @@ impl<'a> Moment<'a> {
     }
 
     /// True if clients send enough requests for each store's rate to be worth showing.
-    #[doc(hidden)]
     pub fn is_under_load(&self) -> bool {
         self.fair_share(self.seen.tally.requests.iter().sum()) > 2
     }
@@ -220,7 +217,6 @@ impl<'a> Moment<'a> {
     }
 
     /// True if the reader has left the built-in scenario by this instant.
-    #[doc(hidden)]
     pub fn has_left_scenario(&self) -> bool {
         self.session.left_at.is_some_and(|left_at| left_at <= self.at)
     }

@@ -28,7 +28,6 @@ const FOR_ACTING: Parts = Parts::BASIC.and(Parts::of(&[
 
 /// What the picture of a step shows.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Description {
     pub kind: PictureKind,
     /// The subject and the count.
@@ -51,7 +50,6 @@ impl PartialEq for Plain {
 }
 
 /// A scene that is ready to be drawn, and its painter.
-#[non_exhaustive]
 pub struct Assembled {
     pub scene: Scene,
     pub painter: Painter,
@@ -110,7 +108,6 @@ impl Description {
     }
 
     /// Writes these words in place of the roles of their nodes, in the plain picture.
-    #[doc(hidden)]
     pub fn label(&mut self, labels: Vec<(usize, String)>) {
         if let Some(Plain { settings, .. }) = &mut self.plain {
             settings.labels = labels;

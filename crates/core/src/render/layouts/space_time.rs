@@ -24,7 +24,6 @@ use crate::session::showing::space_time::rounds::{Column, columns};
 use lanes::Lanes;
 
 /// The styles that the diagram needs besides those of every picture.
-#[doc(hidden)]
 pub const STYLE: &str = crate::live::style_sheets!("space-time-pictures.css");
 
 /// The width from which the tally stands beside the lines and the roles are named, in pixels.
@@ -37,9 +36,7 @@ const EXAMINED: u64 = 256;
 const TRAILING: u64 = 64;
 
 /// What the horizontal axis stands for.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Arrangement {
     /// A column for each phase.
     #[default]
@@ -69,7 +66,6 @@ pub fn window(width: u32, step: u64, last_step: u64) -> (u64, u64) {
 }
 
 /// The steps of a session that a diagram at this step is drawn from.
-#[doc(hidden)]
 pub fn section(session: &Session, step: u64, width: u32, arrangement: Arrangement) -> SpaceTime {
     let (from, to) = match arrangement {
         Arrangement::Time => window(width, step, session.last_step()),
@@ -85,7 +81,6 @@ pub fn section(session: &Session, step: u64, width: u32, arrangement: Arrangemen
 
 /// The diagram at a scene's step, with that scene's tally and highlight. If there is a causal
 /// `past`, everything outside it is faded.
-#[doc(hidden)]
 pub fn picture(
     weave: &SpaceTime,
     scene: &Scene,
@@ -97,7 +92,6 @@ pub fn picture(
 }
 
 /// The same diagram, in which the steps that a roll call cites are highlighted.
-#[doc(hidden)]
 pub fn picture_citing(
     weave: &SpaceTime,
     scene: &Scene,
@@ -131,7 +125,6 @@ pub fn title(space_time: &SpaceTime) -> String {
 }
 
 /// The sentence with which a figure of this size says that its earlier rounds do not fit.
-#[doc(hidden)]
 pub fn omission(session: &Session, frame: Frame) -> Option<String> {
     let weave = section(session, session.position(), frame.width, Arrangement::Rounds);
     let shapes = picture(&weave, &session.scene(), frame, Arrangement::Rounds, None);

@@ -3,7 +3,6 @@
 mod fetched;
 
 pub use crate::render::parts::viewpoint::{Seen, StageParams};
-#[doc(hidden)]
 pub use fetched::{above_console, beside_console};
 pub use fetched::{default_server, fetch};
 
@@ -37,9 +36,7 @@ pub struct Stage {
 }
 
 /// A stage, together with the function that draws the frames of its moving picture.
-#[doc(hidden)]
 #[derive(Clone, Copy)]
-#[non_exhaustive]
 pub struct Painter {
     pub stage: &'static Stage,
     pub frame: DrawFrame,
@@ -119,7 +116,6 @@ impl Stage {
 
 /// One frame of a moving picture: the nodes, the links, the messages, and the marks of consequences,
 /// which keep off the shapes `beside` them.
-#[doc(hidden)]
 pub fn frame(
     scene: &Scene,
     layout: &Layout,

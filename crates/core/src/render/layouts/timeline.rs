@@ -9,7 +9,6 @@ mod leaders;
 mod members;
 mod network;
 pub mod scale;
-#[doc(hidden)]
 pub mod stops;
 
 use super::stage;
@@ -155,7 +154,6 @@ pub fn of(
 }
 
 /// The timeline of the bottom bar. A new lab draws only this one, so it does not download the code of the other lanes.
-#[doc(hidden)]
 pub fn of_bar(
     session: &Session,
     scene: &Scene,

@@ -44,32 +44,24 @@ use std::rc::Rc;
 pub struct Emphasis {
     count: CountChoice,
     /// What the picture is about. An entry or a count takes the place of the chosen count.
-    #[doc(hidden)]
     pub subject: Option<Subject>,
     values: bool,
     timeouts: bool,
     index: Option<u64>,
     range: Option<u32>,
     /// True in a lesson or on a slide, where the logs keep their share of a narrow picture.
-    #[doc(hidden)]
     pub favors_logs: bool,
     /// True on a slide, where the entries have large letters and most of the width.
-    #[doc(hidden)]
     pub is_on_slide: bool,
     /// True if the picture outlines quorums, whose legend takes the place of the key.
-    #[doc(hidden)]
     pub has_outlines: bool,
     /// True if the entries show only their terms, so that whole logs fit.
-    #[doc(hidden)]
     pub hides_commands: bool,
     /// True if the key names only what is drawn, and a leader's pointers appear only while it is selected.
-    #[doc(hidden)]
     pub is_lean: bool,
     /// True if a lab's dials lie over the end of the key's line.
-    #[doc(hidden)]
     pub has_dials: bool,
     /// True while a question asks whether the clients' history is linearizable, which the tag of a violation would give away.
-    #[doc(hidden)]
     pub hides_violations: bool,
     /// The letters of the badges that a lesson has not explained yet, which cards then leave out.
     pub(crate) hidden_badges: Vec<&'static str>,
@@ -128,7 +120,6 @@ impl Emphasis {
     }
 
     /// The reason why the chosen count or index is not in a scene's picture.
-    #[doc(hidden)]
     pub fn absence(&self, scene: &Scene) -> Option<String> {
         let count =
             self.count.absence(scene).map(|why| format!("the count is not in the picture: {why}"));
@@ -149,7 +140,6 @@ impl Emphasis {
     }
 
     /// True if the picture counts nothing.
-    #[doc(hidden)]
     pub fn hides_count(&self) -> bool {
         self.tallied().counted == Counted::None
     }

@@ -58,7 +58,6 @@ pub(crate) fn of_any_document(fonts: &str, theme: Theme, own: &str) -> String {
 
 /// Makes a still that was drawn with [`Theme::Auto`] light or dark, whatever its surroundings are.
 #[cfg(target_arch = "wasm32")]
-#[doc(hidden)]
 pub fn with_fixed_theme(still: &str, is_dark: bool) -> String {
     let query = if is_dark { "@media all" } else { "@media not all" };
     still.replacen(&format!("<style>{DARK_QUERY}"), &format!("<style>{query}"), 1)

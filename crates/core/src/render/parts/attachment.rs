@@ -32,7 +32,6 @@ impl Shape {
     }
 
     /// The target that the shape shows or belongs to.
-    #[doc(hidden)]
     pub fn owner(&self) -> Option<Target> {
         match self.attachment() {
             Some((_, index)) => index.parse().ok().map(Target::Node),
@@ -41,7 +40,6 @@ impl Shape {
     }
 
     /// True for the text next to a node, which may contain a countdown.
-    #[doc(hidden)]
     pub fn is_caption(&self) -> bool {
         matches!(self.attachment(), Some((Attachment::Caption, _)))
     }

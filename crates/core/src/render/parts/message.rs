@@ -25,7 +25,6 @@ use crate::session::pacing::traffic::Trip;
 use crate::session::showing::scene::{MessageEnd, MessageScene, Scene};
 
 /// The messages to draw in one frame.
-#[doc(hidden)]
 #[derive(Clone, Copy)]
 pub struct Flights<'a> {
     /// The messages, in order of number.

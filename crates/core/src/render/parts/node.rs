@@ -438,7 +438,6 @@ pub fn role(node: &NodeScene) -> String {
 }
 
 /// The role as it reads inside a line: "leader", "crashed".
-#[doc(hidden)]
 pub fn role_name(node: &NodeScene) -> &'static str {
     let standing = node.latest_view().and_then(|view| view.standing);
     match &node.view {

@@ -26,7 +26,6 @@ pub enum Target {
 
 impl Target {
     /// The number of the message, if the target is one.
-    #[doc(hidden)]
     pub fn message(self) -> Option<u64> {
         if let Target::Message(number) = self { Some(number) } else { None }
     }

@@ -105,7 +105,6 @@ fn unless_asked(session: &Session, shapes: Vec<Shape>) -> Vec<Shape> {
 }
 
 /// Like [`picture`], with the space-time diagram in the place of the cluster.
-#[doc(hidden)]
 pub fn space_time(session: &Session, arrangement: Arrangement, width: u32, style: &str) -> String {
     let _names = session.use_display_names();
     let style = format!("{style}{}", compact(current_styles(diagram::STYLE)));

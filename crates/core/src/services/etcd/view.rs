@@ -39,10 +39,8 @@ pub struct View {
     pub census: Option<ClusterStatus>,
     /// The store of the latest leader, or else of the running member that is furthest ahead. It lacks committed writes if a
     /// leader was elected without them.
-    #[doc(hidden)]
     pub served: Option<Store>,
     /// It is empty under Kubernetes, whose picture shows objects instead of keys.
-    #[doc(hidden)]
     pub copies: Copies,
 }
 

@@ -31,7 +31,6 @@ pub struct View {
     pub history: SharedVec<(u64, Holding)>,
     /// The number of watch events since a holder last left.
     pub woken: Option<usize>,
-    #[doc(hidden)]
     pub copies: Copies,
 }
 
@@ -82,10 +81,8 @@ pub struct Column {
     pub program: Option<(&'static [&'static str], usize)>,
     pub lock: Lock,
     /// The recipe that it runs, or ran last. It is kept as text, because a `Recipe` is not `Send`.
-    #[doc(hidden)]
     pub recipe: Option<String>,
     /// True if that recipe elects a leader.
-    #[doc(hidden)]
     pub is_election: bool,
 }
 

@@ -40,7 +40,6 @@ pub struct PictureForm {
 
 /// The fields of a node or a client, which are empty if the scenario does not set them.
 #[derive(Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Row {
     pub own: String,
     pub name: String,
@@ -50,7 +49,6 @@ pub struct Row {
 
 /// A place in the form. Nodes have their own names here, and stops are counted from 0.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Field {
     Title,
     Kind,
@@ -75,7 +73,6 @@ impl Field {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Rejected {
     pub field: Field,
     pub text: String,

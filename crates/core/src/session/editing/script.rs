@@ -144,7 +144,6 @@ impl Script {
     }
 
     /// The text with another subject for a stop or for its answer, or without one if `subject` is blank.
-    #[doc(hidden)]
     pub fn with_subject(&self, stop: usize, is_answer: bool, subject: &str) -> Option<String> {
         let stop = self.stop(stop)?;
         let caption = if is_answer { *stop.answer? } else { stop };
@@ -309,7 +308,6 @@ impl Script {
 
 impl Session {
     /// True if two sessions have the same branches with the same steps, whatever their annotations are.
-    #[doc(hidden)]
     pub fn has_run_of(&self, other: &Session) -> bool {
         let (ours, theirs) = (self.context.history.branches(), other.context.history.branches());
         ours.len() == theirs.len()

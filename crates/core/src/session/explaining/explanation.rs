@@ -41,7 +41,6 @@ impl Session {
     /// The step whose sentence explains the current headline while only heartbeats follow: the step that caused the headline,
     /// or the user's last action if that came later. If a service's headline is older than the search reaches, it is the last step
     /// of one of its programs. This replays a few steps.
-    #[doc(hidden)]
     pub fn cause_of_headline(&self) -> u64 {
         if let Some(moment) = self.world().news().key_moment() {
             return moment.step;
@@ -66,7 +65,6 @@ impl Session {
     }
 
     /// True if the current step is only a reply that its receiver no longer needs, because it already has a quorum.
-    #[doc(hidden)]
     pub fn is_late_reply(&self, line: &TraceLine) -> bool {
         let (world, event) = (self.world(), &line.event);
         if event.kind != EventKind::Deliver || !event.message.as_ref().is_some_and(|it| it.is_reply)
@@ -93,7 +91,6 @@ impl Session {
 
     /// Explains the current step, whose line is `line`. `cause` is the line of [`Session::cause_of_headline`] if the step is
     /// only a heartbeat or a late reply.
-    #[doc(hidden)]
     pub fn explanation(&self, line: &TraceLine, cause: Option<&TraceLine>) -> Explanation {
         let (world, step) = (self.world(), line.event.step);
         let news = world.news();

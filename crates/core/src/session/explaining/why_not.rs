@@ -23,16 +23,13 @@ mod trial;
 mod wait;
 mod what_if;
 
-#[doc(hidden)]
 pub use failures::Failures;
 pub use fate::{Fate, Mark};
-#[doc(hidden)]
 pub use probe::Writer;
 pub use remedy::Remedy;
 pub use roll_call::{RollCall, Row};
 pub use stall::{Stall, StallWatch};
 pub use wait::Wait;
-#[doc(hidden)]
 pub use what_if::{Span, WhatIf, Wording};
 
 use crate::language::tr;
@@ -48,7 +45,6 @@ use trial::Trial;
 
 /// What the reader asks about. A node is given by its index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Subject {
     /// The wait that the headline describes.
     Headline,
@@ -65,7 +61,6 @@ pub enum Subject {
 
 /// The reason why something has not happened.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct WhyNot {
     pub wait: Wait,
     /// The answer in sentences: the cause if the wait is a stall, and then how far the wait has come.
@@ -84,7 +79,6 @@ pub struct WhyNot {
 
 /// What happens to a wait if the reader only plays the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Outlook {
     /// The election or the entry is lost, so nothing is waiting anymore.
     Over,
@@ -97,7 +91,6 @@ pub enum Outlook {
 
 impl Session {
     /// Explains a wait, or returns `None` if the subject is not waiting.
-    #[doc(hidden)]
     pub fn why_not(&self, subject: Subject) -> Option<WhyNot> {
         let world = self.explainable_world()?;
         let Some(wait) = Wait::of(world, subject) else {
@@ -157,7 +150,6 @@ impl Session {
     }
 
     /// True if a subject is waiting. A node that has no rejection and is about to get its replies is not.
-    #[doc(hidden)]
     pub fn is_waiting(&self, subject: Subject) -> bool {
         let Some(world) = self.explainable_world() else { return false };
         let Some(wait) = Wait::of(world, subject) else {
@@ -175,7 +167,6 @@ impl Session {
     }
 
     /// The reason why the cluster is waiting, in lines for a terminal.
-    #[doc(hidden)]
     pub fn reason_for_waiting(&self) -> Option<String> {
         self.why_not(Subject::Cluster).map(|why| why.to_string())
     }

@@ -7,7 +7,6 @@ use crate::sim::event::EventKind;
 
 impl Session {
     /// The reason why no run can lead to the state that the `given` lines describe.
-    #[doc(hidden)]
     pub fn impossible_start(&self) -> Option<&Diagnostic> {
         self.impossible_start.as_ref()
     }
@@ -19,7 +18,6 @@ impl Session {
 
     /// The sentence that blames a violation on the starting state. There is none if a learner's
     /// code, a rule that is off or a lost disk may be the cause.
-    #[doc(hidden)]
     pub fn blame(&self) -> Option<&'static str> {
         let world = self.world();
         self.impossible_start.as_ref()?;
@@ -32,7 +30,6 @@ impl Session {
     }
 
     /// The description of a violation, followed by [`Session::blame`].
-    #[doc(hidden)]
     pub fn with_blame(&self, violation: &str) -> String {
         match self.blame() {
             Some(blame) => format!("{violation} {blame}").trim_start().to_string(),

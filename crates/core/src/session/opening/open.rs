@@ -10,6 +10,7 @@ use crate::scenario::vocabulary::check_scenario;
 use crate::session::Session;
 
 /// A scenario that was carried out as far as it can be.
+#[non_exhaustive]
 pub struct OpenedScenario {
     /// The session at the scenario's end.
     pub session: Session,
@@ -43,7 +44,6 @@ pub fn open_shared(text: &str, steps: Option<u64>) -> Result<OpenedScenario, Dia
 
 /// Like [`open_shared`], for a session with this capacity. The statements and their conditions get
 /// a further allowance, so that the text of a full run opens too.
-#[doc(hidden)]
 pub fn open_with_capacity(text: &str, capacity: u64) -> Result<OpenedScenario, Diagnostic> {
     open_leniently(text, Some(capacity + STEPS_MAX), capacity)
 }

@@ -132,7 +132,6 @@ impl Session {
     }
 
     /// Reads a line that is to be carried out on this session, and checks the words of its condition.
-    #[doc(hidden)]
     pub fn read_line(&self, line: &str) -> Result<Vec<Statement>, Diagnostic> {
         let (statements, vocabulary) = (parse_line(line)?, Vocabulary::new(self.facts(), None));
         statements.iter().try_for_each(|statement| vocabulary.check_statement(statement))?;

@@ -11,7 +11,6 @@ use std::ops::Range;
 
 /// How long a message travels to its waiting place, in real milliseconds. Other things that the reader
 /// must be able to follow last this long too.
-#[doc(hidden)]
 pub const TRAVEL_MS: u64 = 600;
 
 /// How long a message takes from its waiting place to its receiver, in real milliseconds. The next
@@ -108,7 +107,6 @@ pub(crate) fn timetable<'r>(
 
 /// The step, no earlier than `from`, from which it takes about `budget` real milliseconds to watch the
 /// run up to its current step. The holds at key moments are not counted.
-#[doc(hidden)]
 pub fn start_of_last(budget: u64, session: &Session, from: u64) -> u64 {
     let records = session.records().into_iter().flatten().take(session.position() as usize);
     let shown = timetable(records, &[], 1);
@@ -120,7 +118,6 @@ pub fn start_of_last(budget: u64, session: &Session, from: u64) -> u64 {
 
 /// The stretches that a what-if fast-forwards on its way from a step to the current one: idle time, and on a long way all but the
 /// lead-up to the `deciding` steps and to the end. The first deciding step is the most important one.
-#[doc(hidden)]
 pub fn skipped_in_what_if(session: &Session, from: u64, deciding: &[u64]) -> Vec<Range<u64>> {
     let last = session.position();
     let mut moments = session.key_moments();
@@ -155,7 +152,6 @@ pub fn skipped_in_what_if(session: &Session, from: u64, deciding: &[u64]) -> Vec
 
 /// The stretches that a story fast-forwards on its way from a step to the current one: most of every idle period, and the start
 /// of a very long way. Also returns about how many real milliseconds the rest takes.
-#[doc(hidden)]
 pub fn skipped_in_story(session: &Session, from: u64) -> (Vec<Range<u64>>, u64) {
     let records =
         Vec::from_iter(session.records().into_iter().flatten().take(session.position() as usize));
@@ -191,7 +187,6 @@ pub fn skipped_in_story(session: &Session, from: u64) -> (Vec<Range<u64>>, u64) 
 
 /// The stretches that a lesson fast-forwards on its way from a step to the current one. A short way is shown whole. Of a long way,
 /// the lesson shows its end, its faults and requests, and what leads to its key moments, because its text is about one of those.
-#[doc(hidden)]
 pub fn skipped_in_lesson(session: &Session, from: u64) -> Vec<Range<u64>> {
     let last = session.position();
     let records = Vec::from_iter(session.records().into_iter().flatten().take(last as usize));
@@ -234,14 +229,12 @@ fn all_except(session: &Session, from: u64, kept: &[Range<u64>]) -> Vec<Range<u6
 }
 
 /// How long a story that plays by itself stays at a caption, in real milliseconds.
-#[doc(hidden)]
 pub fn reading_ms(caption: &str) -> u64 {
     1_000 + 35 * caption.len() as u64
 }
 
 impl Session {
     /// The next step at which playback holds. The search uses a copy, so an idle run does not grow.
-    #[doc(hidden)]
     pub fn next_key_moment(&self) -> Option<u64> {
         let mut ahead = self.world().clone();
         let patience = self.now() + ahead.patience();

@@ -6,7 +6,6 @@ use crate::sim::action::Action;
 
 impl Session {
     /// The end of each branch, if this session tells a story with a title or notes. Call it when the scenario is opened.
-    #[doc(hidden)]
     pub fn scenario_ends(&self) -> Vec<Bookmark> {
         let is_told = !self.annotations().is_empty();
         let branches = self.context.history.branches().iter().filter(|_| is_told);
@@ -15,7 +14,6 @@ impl Session {
 
     /// The last position that belongs to the scenario, if the reader has acted since. `ends` comes from
     /// [`Session::scenario_ends`]. A note that the reader adds later continues the scenario.
-    #[doc(hidden)]
     pub fn departure(&self, ends: &[Bookmark]) -> Option<Bookmark> {
         if ends.is_empty() {
             return None;

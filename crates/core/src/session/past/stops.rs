@@ -72,13 +72,11 @@ pub(in crate::session) fn group<T>(
 
 impl Session {
     /// The stops of the current branch, in order.
-    #[doc(hidden)]
     pub fn stops(&self) -> Vec<Stop<&str>> {
         self.stops_of(self.context.history.current())
     }
 
     /// The invitation below a caption of [`Session::story`], which is compared by identity.
-    #[doc(hidden)]
     pub fn invitation_below(&self, caption: &str) -> Option<Invitation> {
         (0..self.history().branches().len()).find_map(|branch| {
             let lines = self.annotations_of(branch).into_iter();

@@ -8,7 +8,6 @@ use crate::session::Session;
 use crate::sim::history::Branch;
 
 /// A stop at its place in a story.
-#[non_exhaustive]
 pub struct StoryStop<'s> {
     pub branch: &'s str,
     /// The step of that branch from which the story plays up to this stop.
@@ -37,7 +36,6 @@ fn own_stops(branch: &Branch) -> Vec<Stop<&str>> {
 impl Session {
     /// The story that the branch with this name belongs to, with its detours, and then the other endings on later branches. If
     /// there is no such branch, the current one takes its place.
-    #[doc(hidden)]
     pub fn story(&self, name: &str) -> Vec<StoryStop<'_>> {
         let branches = self.history().branches();
         let named =
@@ -63,14 +61,12 @@ impl Session {
     }
 
     /// True if the present step belongs to a detour of the story.
-    #[doc(hidden)]
     pub fn is_on_detour(&self) -> bool {
         let branch = &self.history().branches()[self.history().current()];
         is_detour(branch) && self.position() > branch.start()
     }
 
     /// The index of a story's stop among the stops that its own branch passes.
-    #[doc(hidden)]
     pub fn index_on_branch(&self, wanted: &StoryStop) -> Option<usize> {
         // Two captions may have the same words, so they are compared by identity.
         self.stops_of(wanted.branch_index)

@@ -14,6 +14,7 @@ use serde::Serialize;
 
 /// The outcome of a scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Outcome {
     /// The exit code. 0: every expectation held. 1: one did not, or a move was impossible, or an invariant broke while
     /// every rule was on and no disk was wiped. 2: the text is wrong, or its result would mislead.
@@ -118,7 +119,6 @@ pub fn play(text: &str, max_events: Option<u64>, on_step: Option<OnStep>) -> Pla
 }
 
 /// Runs a scenario as [`play`] does, and shows the session to `observe` after each statement.
-#[doc(hidden)]
 pub fn play_observed(text: &str, observe: Observer) -> Played {
     play_reviewed(text, |session| session.limit_scenario(None), None, observe)
 }

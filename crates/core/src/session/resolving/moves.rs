@@ -17,7 +17,6 @@ use crate::sim::world::World;
 
 /// An action, reduced to its effect, so that a stroke around C, Cut off and `partition C | A B` are all equal.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Move {
     Crash(NodeId),
     Restart(NodeId),
@@ -46,7 +45,6 @@ pub enum Move {
 
 /// Whoever makes a move, or whatever it is done to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Actor {
     Node(NodeId),
     /// A client that is not a node.
@@ -185,7 +183,6 @@ impl Move {
     }
 
     /// The same, if one line can stand for it: all of its links are connected, and each runs from one side to the other.
-    #[doc(hidden)]
     pub fn two_sides(&self) -> Option<[NodeSet; 2]> {
         let (Move::Cut(links) | Move::Heal(links)) = self else { return None };
         let ends = || links.iter().flat_map(|(from, to)| [(*from, *to), (*to, *from)]);
@@ -274,7 +271,6 @@ impl Move {
     }
 
     /// Tells the reader that they have made it, in a clause without a period.
-    #[doc(hidden)]
     pub fn told(&self, world: &World) -> String {
         let name = |node: &NodeId| world.cluster().name(*node);
         match self {
@@ -357,7 +353,6 @@ fn label_of(statement: &Statement) -> String {
 
 /// The move that a stop hands to the reader.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct InvitedMove {
     pub action: Move,
     /// The author's statement for it.
@@ -397,7 +392,6 @@ impl InvitedMove {
 
 impl Session {
     /// The move to which a story invites its reader at the present step.
-    #[doc(hidden)]
     pub fn invited_move(&self) -> Option<InvitedMove> {
         let history = self.history();
         history.ancestry().into_iter().find_map(|(index, shared)| {

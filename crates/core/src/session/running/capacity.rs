@@ -37,13 +37,11 @@ pub fn full_notice() -> &'static str {
 
 impl Session {
     /// Limits the whole history, including the steps that it already has.
-    #[doc(hidden)]
     pub fn set_capacity(&mut self, steps: u64) {
         self.capacity.most = Some(steps);
     }
 
     /// True if the history has no room for another event.
-    #[doc(hidden)]
     pub fn is_full(&self) -> bool {
         self.capacity.most.is_some_and(|most| self.capacity.used >= most)
     }

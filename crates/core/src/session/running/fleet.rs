@@ -101,7 +101,6 @@ pub struct FleetSession {
     /// A lesson's words, each with its display name.
     pub(super) names: Vec<(String, String)>,
     /// The time at which the reader left a built-in scenario, after which its title and its note no longer apply.
-    #[doc(hidden)]
     pub left_at: Option<Micros>,
 }
 
@@ -186,7 +185,6 @@ impl FleetSession {
     }
 
     /// True if the author has asked for the plain picture.
-    #[doc(hidden)]
     pub fn is_plain(&self) -> bool {
         self.is_plain
     }

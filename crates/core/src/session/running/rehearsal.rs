@@ -7,7 +7,6 @@ use crate::session::resolving::facts::Context;
 
 impl Session {
     /// A copy of the run at its present position, without goals or watchers.
-    #[doc(hidden)]
     pub fn copy(&self) -> Session {
         Session {
             context: Context::new(self.context.history.clone()),

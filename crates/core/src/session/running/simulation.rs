@@ -35,14 +35,12 @@ pub trait Simulation {
     /// The current position in the history.
     fn point(&self) -> BranchPoint;
     /// Where a position is after the whole run has been written as text and opened again.
-    #[doc(hidden)]
     fn point_in_text(&self, point: &BranchPoint) -> HistoryPoint {
         point.at
     }
     /// Continues from an earlier position, to show a solution.
     fn return_to(&mut self, point: &BranchPoint) -> Result<(), Diagnostic>;
     /// Like [`Simulation::return_to`], on a new branch with this name.
-    #[doc(hidden)]
     fn branch_off(&mut self, point: &BranchPoint, _name: &str) -> Result<(), Diagnostic> {
         self.return_to(point)
     }
@@ -54,20 +52,16 @@ pub trait Simulation {
     fn fingerprint(&self) -> u64;
 
     /// The session, if this is a single cluster.
-    #[doc(hidden)]
     fn as_session(&self) -> Option<&Session> {
         None
     }
     /// The same, for changing it.
-    #[doc(hidden)]
     fn as_session_mut(&mut self) -> Option<&mut Session> {
         None
     }
     /// Adds a lesson's display names to those of the scenario.
-    #[doc(hidden)]
     fn add_names(&mut self, _names: &[(String, String)]) {}
     /// Makes values and generated sentences use the display names, until the result is dropped.
-    #[doc(hidden)]
     fn use_names(&self) -> NameScope {
         NameScope::enter(None)
     }

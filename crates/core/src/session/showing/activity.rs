@@ -10,7 +10,6 @@ use crate::session::resolving::resolve::client_of;
 
 impl Session {
     /// The sentence for the node at this index of a scene. Returns `None` for a server.
-    #[doc(hidden)]
     pub fn activity(&self, scene: &Scene, place: usize) -> Option<String> {
         let node = scene.nodes.get(place)?;
         let (name, program, view) = (&node.name, node.program?, node.view.as_ref()?);

@@ -98,7 +98,6 @@ impl Consequences {
     }
 
     /// Says why the protocol's guarantees do not apply to this run, if they do not.
-    #[doc(hidden)]
     pub fn warning(&self) -> Option<String> {
         let setup = rules_off_label(&self.rules_off).or_else(|| self.unsafe_quorums.clone());
         setup.or_else(|| self.too_many_liars.clone())
@@ -110,7 +109,6 @@ impl Consequences {
     }
 
     /// The lost write to tell the reader about. It is mentioned for as long as its entry is struck out.
-    #[doc(hidden)]
     pub fn lost_write(&self) -> Option<&LostWrite> {
         self.lost.first().filter(|_| !self.marks.is_empty())
     }
@@ -148,7 +146,6 @@ pub(in crate::session) fn unsafe_quorums(world: &World) -> Option<String> {
 }
 
 /// Names the rules that are off, or returns `None` if all rules are on.
-#[doc(hidden)]
 pub fn rules_off_label(ids: &[&str]) -> Option<String> {
     match ids {
         [] => None,
@@ -162,7 +159,6 @@ pub fn rules_off_label(ids: &[&str]) -> Option<String> {
 
 /// Says in one line which invariants are violated, in the fullest words that fit. A longer list than two would hide the first
 /// one, which matters most. Returns `None` if all invariants hold.
-#[doc(hidden)]
 pub fn violations_label(titles: &[&str], fits: &dyn Fn(&str) -> bool) -> Option<String> {
     let (invariant, others) = titles.split_first()?;
     let listed = tr!("{invariants} violated", invariants = titles.join(", "));

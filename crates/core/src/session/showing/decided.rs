@@ -21,7 +21,6 @@ pub(in crate::session) fn is_same_entry(
 
 impl Scene {
     /// False for a protocol that stores writes without ever committing them.
-    #[doc(hidden)]
     pub fn has_commits(&self) -> bool {
         !self.vocabulary.decided.is_empty()
             && (self.has_leaders() || self.workload != Workload::Requests)
@@ -45,7 +44,6 @@ impl Scene {
     }
 
     /// True if this copy of an entry, in a log or in a message, is committed or chosen. No crash changes that.
-    #[doc(hidden)]
     pub fn is_decided(&self, cell: &LogCell) -> bool {
         self.copy_in(&self.extras.decided, cell).is_some() || self.is_learned(cell)
     }
@@ -65,7 +63,6 @@ impl Scene {
 
     /// The CSS classes of a copy of an entry. It is solid if it is decided, dashed if it is not, and plain in a protocol
     /// without commits. A lesson's open question hides that an `unlearned` value is chosen.
-    #[doc(hidden)]
     pub fn cell_class(&self, cell: &LogCell) -> String {
         let look = match self.is_decided(cell) {
             _ if !self.has_commits() => "plain",

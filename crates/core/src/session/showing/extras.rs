@@ -34,76 +34,53 @@ pub struct Extras {
     /// An index of the logs that must stay in view.
     pub index: Option<u64>,
     /// True if the counted entry is an author's subject, which is highlighted.
-    #[doc(hidden)]
     pub is_about_entry: bool,
     /// The number of the message that is an author's subject, which gets its card.
-    #[doc(hidden)]
     pub message: Option<u64>,
     /// The entries that the cluster has ever committed or chosen, in order. After a violation or a recovery, an index can
     /// have several.
-    #[doc(hidden)]
     pub decided: Vec<LogCell>,
     /// The indexes at which the logs and the decided entries are complete.
-    #[doc(hidden)]
     pub window: Window,
     /// The directed links that have their own rate of message loss, as pairs of node indexes.
     pub lossy: Vec<(usize, usize)>,
     /// The counts of the candidates in an election that is still open.
-    #[doc(hidden)]
     pub rivals: Vec<Count>,
     /// True if the logs keep their share of a narrow picture, at the network's expense.
-    #[doc(hidden)]
     pub favors_logs: bool,
     /// True on a slide, where the entries have large letters and most of the width.
-    #[doc(hidden)]
     pub is_on_slide: bool,
     /// True if the picture outlines quorums, whose legend takes the place of the key.
-    #[doc(hidden)]
     pub has_outlines: bool,
     /// True if the key names only what is drawn, and a leader's pointers appear only while it is selected.
-    #[doc(hidden)]
     pub is_lean: bool,
     /// True if a lab's dials lie over the end of the key's line.
-    #[doc(hidden)]
     pub has_dials: bool,
     /// The details that the picture leaves out.
-    #[doc(hidden)]
     pub omits: Omitted,
     /// What the plain picture draws, and what it has read from the rest of the run.
-    #[doc(hidden)]
     pub settings: PlainSettings,
-    #[doc(hidden)]
     pub contents: PlainContents,
     /// The ballots below those of the scene that are chosen, or that an acceptor still holds, from the highest down.
-    #[doc(hidden)]
     pub older_ballots: Vec<BallotRow>,
     /// The colors of the run's terms, epochs or ballots.
-    #[doc(hidden)]
     pub palette: Palette,
     /// The purposes of the protocol's timers, whether they are set or not.
-    #[doc(hidden)]
     pub timer_kinds: Vec<TimerKind>,
     /// True if an entry is identified by its zxid, so that two entries never compete for an index.
-    #[doc(hidden)]
     pub has_zxids: bool,
     /// The name and the length of the end of its log that a leader keeps in memory.
-    #[doc(hidden)]
     pub recent_log: Option<(&'static str, u64)>,
     /// The step that decided the headline, unless the headline only describes the state.
-    #[doc(hidden)]
     pub deciding_step: Option<u64>,
     /// The results that a waiting client has received from each node, if they differ.
-    #[doc(hidden)]
     pub differing_replies: Vec<(NodeId, String)>,
     /// The configuration in which an observer counts, and the node that uses it.
-    #[doc(hidden)]
     pub membership: Membership,
-    #[doc(hidden)]
     pub deciding_node: Option<NodeId>,
 }
 
 /// The details that a picture leaves out.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Omitted {
     /// The terms on tokens and cards, because a lesson has not explained them yet.
@@ -171,7 +148,6 @@ fn differing_replies(world: &World) -> Vec<(NodeId, String)> {
 
 impl Scene {
     /// The counts that the picture shows: one for each of several candidates, or else the scene's own count, if it has one.
-    #[doc(hidden)]
     pub fn tallies(&self) -> &[Count] {
         let rivals = &self.extras.rivals;
         let is_split = rivals.len() > 1 && self.count.as_ref().is_none_or(|it| rivals.contains(it));

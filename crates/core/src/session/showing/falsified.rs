@@ -6,7 +6,6 @@ use crate::protocol::value::Value;
 
 /// One falsified value.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Falsified {
     /// What the message says: "x←9", or "term 3" if the value alone would mean nothing.
     pub told: String,

@@ -10,7 +10,6 @@ use crate::sim::world::{News, World};
 
 /// The key moment that holds a scene's headline.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct MomentScene {
     /// The step in which it happened.
     pub step: u64,
@@ -25,7 +24,6 @@ pub struct MomentScene {
     /// The line below the headline. It may be empty.
     pub caption: String,
     /// The comparison of two votes that decided it.
-    #[doc(hidden)]
     pub ranking: Option<Ranking>,
     /// At its own step: the message that decided it, which has just been delivered.
     pub deciding: Option<MessageScene>,
@@ -72,7 +70,6 @@ pub(in crate::session) fn held<'c>(
 
 impl Scene {
     /// The title of a tally, which says who counts: "A has counted".
-    #[doc(hidden)]
     pub fn tally_title(&self, count: &Count) -> String {
         let node = count.owner.and_then(|owner| self.nodes.get(owner.index()));
         let counter = count.client.map(|it| it.to_string()).or(node.map(|it| it.name.clone()));

@@ -63,45 +63,38 @@ impl Scene {
     }
 
     /// True if the nodes include a quorum of this kind in every group.
-    #[doc(hidden)]
     pub fn has_quorum(&self, kind: QuorumKind, nodes: NodeSet, voters: &[NodeSet]) -> bool {
         is_quorum(nodes, voters, |size| self.quorum_of(kind, size))
     }
 
     /// The nodes that satisfy a condition.
-    #[doc(hidden)]
     pub fn nodes_where(&self, holds: impl Fn(&NodeScene) -> bool) -> NodeSet {
         let nodes = (0..).map(NodeId).zip(&self.nodes);
         nodes.filter(|(_, node)| holds(node)).map(|(id, _)| id).collect()
     }
 
     /// The names of these nodes, separated by spaces as in a scenario.
-    #[doc(hidden)]
     pub fn spelled(&self, nodes: NodeSet) -> String {
         nodes.iter().map(|node| &*self.nodes[node.index()].name).collect::<Vec<_>>().join(" ")
     }
 
     /// True if the protocol elects a leader.
-    #[doc(hidden)]
     pub fn has_leaders(&self) -> bool {
         self.roles.iter().any(|(glyph, _)| *glyph == Glyph::Hexagon)
     }
 
     /// True if the protocol is known to need a leader with a quorum. A learner's own protocol may have a leader without needing one.
-    #[doc(hidden)]
     pub fn needs_leader(&self) -> bool {
         self.has_leaders() && self.code != Some(CodeKind::AnyProtocol)
     }
 
     /// True if only a leader takes a request. In PBFT any replica does, and a faulty primary is replaced only after that.
-    #[doc(hidden)]
     pub fn asks_only_leaders(&self) -> bool {
         self.needs_leader() && !self.nodes.iter().any(NodeScene::signs)
     }
 
     /// The voting groups according to these nodes. In Raft, a node uses the latest configuration in its log, so the node
     /// that leads or could win an election decides.
-    #[doc(hidden)]
     pub fn voters_known_to(&self, nodes: NodeSet) -> Vec<NodeSet> {
         let views = nodes.iter().filter_map(|node| self.nodes[node.index()].view.as_deref());
         let rank = |view: &&NodeView| {
@@ -117,7 +110,6 @@ impl Scene {
     }
 
     /// The sides, in the order of their first nodes. The list is empty unless the network is partitioned.
-    #[doc(hidden)]
     pub fn sides(&self) -> Vec<Side> {
         if self.cuts.is_empty() {
             return Vec::new();

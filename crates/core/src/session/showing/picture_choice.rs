@@ -34,7 +34,6 @@ pub(crate) fn subject_parts(
 
 impl Session {
     /// True if the scenario says anything about its picture, or the viewer wants the plain one.
-    #[doc(hidden)]
     pub fn chooses_picture(&self) -> bool {
         self.viewers_kind() == Some(PictureKind::Plain) || self.has_drawing_lines()
     }
@@ -48,13 +47,11 @@ impl Session {
     }
 
     /// Ignores what the scenario says about its picture.
-    #[doc(hidden)]
     pub fn use_full_picture(&mut self) {
         self.override_picture(Some(PictureChoice::of_kind(PictureKind::Full)));
     }
 
     /// Draws the cluster with the full or the plain picture, whatever the scenario says, or lets the scenario decide again.
-    #[doc(hidden)]
     pub fn override_picture(&mut self, choice: Option<PictureChoice>) {
         self.naming.viewers_choice = choice;
     }
@@ -75,14 +72,12 @@ impl Session {
 
     /// A lesson's names for values and other words. A finished sentence cannot tell the node A from the article, so nodes and
     /// clients get theirs only through placeholders.
-    #[doc(hidden)]
     pub fn renamed_words(&self) -> Vec<(String, String)> {
         let words = self.naming.of_lesson.iter().filter(|(word, _)| !self.is_node_or_client(word));
         words.map(|(word, name)| (word.clone(), name.clone())).collect()
     }
 
     /// The picture of the present step. If several captions share that step, `caption` is the one that is shown.
-    #[doc(hidden)]
     pub fn picture(&self, caption: Option<&str>) -> PictureChoice {
         let mut chosen = self.authors_picture(caption);
         match self.naming.viewers_choice {
@@ -100,7 +95,6 @@ impl Session {
     }
 
     /// The ones of [`Part::SUBJECTS`] that this cluster's picture can have.
-    #[doc(hidden)]
     pub fn subject_parts(&self) -> Vec<Part> {
         let has_kubernetes = self.world().cluster().client(ClientId::KUBECTL).is_some();
         let profile = self.world().protocol().profile();
@@ -162,20 +156,17 @@ impl Session {
     }
 
     /// True if the author shows the clients' history at stops of its own, so that it need not stand below the cluster.
-    #[doc(hidden)]
     pub fn has_history_stops(&self) -> bool {
         self.viewers_kind() != Some(PictureKind::Full)
             && self.pictures().iter().any(|picture| picture.kind == PictureKind::History)
     }
 
     /// Makes generated sentences use the author's display names, until the result is dropped.
-    #[doc(hidden)]
     pub fn use_display_names(&self) -> NameScope {
         NameScope::enter(self.display_names())
     }
 
     /// The author's display names, if the present picture shows them.
-    #[doc(hidden)]
     pub fn display_names(&self) -> Option<DisplayNames> {
         // The full picture has room only for the short names, and the sentences must agree with it.
         let mut names = self.naming.names.iter().chain(self.named_by_lesson()).peekable();
@@ -196,7 +187,6 @@ impl Session {
     }
 
     /// The label and the nodes of each of the author's groups.
-    #[doc(hidden)]
     pub fn groups(&self) -> Vec<(String, NodeSet)> {
         let nodes = |names: &[String]| {
             names.iter().filter_map(|name| self.world().cluster().node(name)).collect()

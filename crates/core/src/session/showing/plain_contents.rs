@@ -40,7 +40,6 @@ pub struct PlainContents {
 
 /// A node's display name, and the classes of its shape and its color.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct NodeMark {
     pub name: String,
     pub class: String,

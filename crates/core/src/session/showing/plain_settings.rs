@@ -96,7 +96,6 @@ pub(crate) fn named_indexes(text: &str) -> Vec<u64> {
 
 impl Scene {
     /// True if the plain picture of this scene has a part.
-    #[doc(hidden)]
     pub fn shows(&self, part: Part) -> bool {
         self.extras.settings.parts.has(part)
     }

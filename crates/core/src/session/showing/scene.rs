@@ -47,19 +47,14 @@ pub struct Scene {
     /// Whether work arrives as client requests or as proposals.
     pub workload: Workload,
     /// Who directs the work.
-    #[doc(hidden)]
     pub leadership: Leadership,
     /// False if a node keeps only the latest version of each key.
-    #[doc(hidden)]
     pub has_log: bool,
     /// The kinds of messages that have a meaning in the picture.
-    #[doc(hidden)]
     pub message_kinds: Messages,
     /// The protocol's own wording of labels and captions.
-    #[doc(hidden)]
     pub words: &'static Words,
     /// The picture that the protocol asks for.
-    #[doc(hidden)]
     pub picture: Picture,
     /// The sizes of the cluster's quorums.
     pub quorums: QuorumSizes,
@@ -119,7 +114,6 @@ pub enum CodeKind {
 
 impl Scene {
     /// The CSS class for the color of a term, ballot or epoch of this run.
-    #[doc(hidden)]
     pub fn hue(&self, epoch: Epoch) -> String {
         self.extras.palette.hue(epoch)
     }
@@ -130,19 +124,16 @@ impl Scene {
     }
 
     /// True if the protocol commits one transaction.
-    #[doc(hidden)]
     pub fn has_transaction(&self) -> bool {
         matches!(self.workload, Workload::Transaction(_))
     }
 
     /// True if the node belongs to the coordinator of a transaction.
-    #[doc(hidden)]
     pub fn coordinates(&self, node: &NodeScene) -> bool {
         matches!(self.workload, Workload::Transaction(role) if node.part == Some(role))
     }
 
     /// The member role whose nodes make up the cluster's size, if the protocol has member roles.
-    #[doc(hidden)]
     pub fn sized_role(&self) -> Option<&'static MemberRole> {
         self.nodes.iter().find_map(|node| node.part.filter(|part| part.sized))
     }
@@ -254,7 +245,6 @@ pub struct NodeScene {
     /// True if its process is paused.
     pub paused: bool,
     /// False if it keeps only the latest version of each key.
-    #[doc(hidden)]
     pub has_log: bool,
     /// True if all its writes have been fsynced.
     pub synced: bool,
@@ -306,10 +296,8 @@ pub struct TimerScene {
     /// Its name in scenarios.
     pub name: &'static str,
     /// Its purpose.
-    #[doc(hidden)]
     pub kind: TimerKind,
     /// The English label of the button that fires it, if it has its own.
-    #[doc(hidden)]
     pub label: Option<&'static str>,
     /// The time when it fires.
     pub due: Micros,
@@ -351,10 +339,8 @@ pub struct MessageScene {
     /// True if its Byzantine sender has changed it.
     pub is_changed: bool,
     /// True if it is held, or waits behind a held message.
-    #[doc(hidden)]
     pub is_held: bool,
     /// The values that its Byzantine sender has changed.
-    #[doc(hidden)]
     pub falsified: Vec<Falsified>,
 }
 

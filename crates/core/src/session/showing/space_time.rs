@@ -3,7 +3,6 @@
 pub(crate) mod rounds;
 mod wording;
 
-#[doc(hidden)]
 pub use wording::Wording;
 
 use super::scene::{self, MessageEnd};
@@ -39,25 +38,18 @@ pub struct SpaceTime {
     /// bypass the network come first.
     pub messages: Vec<MessagePath>,
     /// The colors of the branch's terms, epochs or ballots.
-    #[doc(hidden)]
     pub palette: Palette,
     /// The protocol's word for a decided entry, such as `committed`.
-    #[doc(hidden)]
     pub decided: &'static str,
     /// The phases that the protocol declares.
-    #[doc(hidden)]
     pub phases: &'static [MessagePhase],
     /// The quorums that were reached in the section, in order.
-    #[doc(hidden)]
     pub quorums: Vec<QuorumMark>,
     /// The indexes of the nodes that run a program instead of the protocol.
-    #[doc(hidden)]
     pub programs: Vec<usize>,
     /// True if the cluster takes commands from clients that are not nodes.
-    #[doc(hidden)]
     pub has_clients: bool,
     /// True if an author has chosen the diagram as a figure, which then says what it leaves out.
-    #[doc(hidden)]
     pub is_figure: bool,
 }
 
@@ -84,9 +76,7 @@ impl SpaceTime {
 }
 
 /// A step in which a count reached its threshold.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct QuorumMark {
     /// The step in which it happened.
     pub step: u64,
@@ -144,10 +134,8 @@ pub struct LaneEvent {
     /// The event, in a sentence.
     pub says: String,
     /// True if it is part of a heartbeat that changed nothing.
-    #[doc(hidden)]
     pub is_routine: bool,
     /// For an fsync, the step that wrote the data.
-    #[doc(hidden)]
     pub written_in: Option<u64>,
 }
 
@@ -175,10 +163,8 @@ pub struct MessagePath {
     /// True if its Byzantine sender has changed it.
     pub is_changed: bool,
     /// The step that created it, which is before `sent_in` if it waited for an fsync.
-    #[doc(hidden)]
     pub made_in: u64,
     /// Its label, as an honest sender would have sent it.
-    #[doc(hidden)]
     pub wording: Wording,
 }
 

@@ -19,7 +19,6 @@ const LISTED: usize = 4;
 
 impl Session {
     /// The subject of the last caption at the present step.
-    #[doc(hidden)]
     pub fn subject(&self) -> Option<Subject> {
         let stops = self.stops();
         let captions = stops.iter().flat_map(|stop| stop.captions());

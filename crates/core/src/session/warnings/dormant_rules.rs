@@ -11,7 +11,6 @@ use crate::wording::and_list;
 
 /// A rule that is off, and what a run still needs before that makes a difference.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct DormantRule {
     pub rule: &'static Rule,
     pub needs: Vec<Need>,

@@ -92,7 +92,6 @@ pub trait AnyNode: Any {
     /// Shows the volatile variables.
     fn inspect(&self, see: &mut dyn Inspect);
     /// Shows all variables to the world's tracker. This happens after every event.
-    #[doc(hidden)]
     fn track(&self, tracker: &mut Tracker) {
         self.inspect_stable(tracker);
         self.inspect(tracker);
@@ -104,12 +103,10 @@ pub trait AnyNode: Any {
     /// The node as the stage draws it.
     fn view(&self, cluster: &Cluster) -> NodeView;
     /// The same, but its log may lack the entries outside the window.
-    #[doc(hidden)]
     fn view_in(&self, cluster: &Cluster, _window: &Window) -> NodeView {
         self.view(cluster)
     }
     /// The certificates of its view, which depend on the rules that are on.
-    #[doc(hidden)]
     fn certificates(&self, _: &Environment) -> Option<Vec<Signatures>> {
         None
     }

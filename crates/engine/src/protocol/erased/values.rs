@@ -195,7 +195,6 @@ impl AnyStable {
     }
 
     /// Checks, at the end of a `given` line, that no value lacks another that belongs to it.
-    #[doc(hidden)]
     pub fn check_given_line(&self) -> Result<(), String> {
         self.0.check_line()
     }

@@ -7,7 +7,6 @@ use crate::protocol::options::{OptionSpec, Settings};
 
 /// The facts about a run that are the same for all of its nodes.
 #[derive(Clone)]
-#[non_exhaustive]
 pub struct Premises<'a> {
     pub cluster: &'a Cluster,
     pub settings: &'a Settings,

@@ -49,7 +49,6 @@ impl RaftMessage {
 
 impl Entry {
     /// The card of an AppendEntries with these entries, which follow the index `prev`.
-    #[doc(hidden)]
     pub fn card(prev: u64, entries: &[Entry]) -> Card {
         if entries.is_empty() {
             return Card::heartbeat(false);

@@ -375,7 +375,6 @@ pub(super) fn view_in(server: &Raft, cluster: &Cluster, window: &Window) -> Node
 
 impl Entry {
     /// The entry as it is drawn at this index.
-    #[doc(hidden)]
     pub fn cell(&self, index: u64, committed: bool) -> LogCell {
         LogCell {
             index,

@@ -79,19 +79,16 @@ impl AnnotationKind {
     }
 
     /// The kind that has this word.
-    #[doc(hidden)]
     pub fn named(word: &str) -> Option<Self> {
         Self::ALL.into_iter().chain([Self::Invite]).find(|kind| kind.word() == word)
     }
 
     /// True if it says how the cluster is drawn.
-    #[doc(hidden)]
     pub fn is_drawing(self) -> bool {
         matches!(self, Self::Picture | Self::Name | Self::Group)
     }
 
     /// True if its text is a caption.
-    #[doc(hidden)]
     pub fn is_caption(self) -> bool {
         matches!(self, Self::Note | Self::Question | Self::Reveal)
     }

@@ -44,7 +44,6 @@ impl World {
     }
 
     /// The headline that describes the state, whatever the last consequence or key moment was.
-    #[doc(hidden)]
     pub fn state_headline(&self) -> (&'static str, HeadlineFacts) {
         if let Some(&Breach { invariant, .. }) = self.main_breach() {
             return Consequence::Violated { invariant, node: None }.headline(self.cluster());
@@ -86,13 +85,11 @@ impl World {
     }
 
     /// The writes from before the run that a check of linearizability must add to the clients' calls.
-    #[doc(hidden)]
     pub fn given_writes(&self) -> &[CallRecord] {
         &self.observer.consequences.reads.given
     }
 
     /// True if [`World::given_writes`] accounts for the values that a key starts with.
-    #[doc(hidden)]
     pub fn has_given_write(&self, key: &str) -> bool {
         self.given_writes().iter().any(|it| written_key(&it.operation) == Some(key))
     }

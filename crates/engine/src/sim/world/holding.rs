@@ -9,14 +9,12 @@ use crate::translation::tr;
 
 impl World {
     /// The messages that were held, without those that only wait behind them.
-    #[doc(hidden)]
     pub fn held_messages(&self) -> impl Iterator<Item = &Packet> {
         let place = |number| self.in_flight.binary_search_by_key(number, |it| it.number).ok();
         self.on_hold.iter().filter_map(place).map(|place| &self.in_flight[place])
     }
 
     /// True if a message was held, or cannot overtake one that was.
-    #[doc(hidden)]
     pub fn is_held(&self, packet: &Packet) -> bool {
         !self.on_hold.is_empty() && self.held_messages().any(|held| self.holds_up(held, packet))
     }

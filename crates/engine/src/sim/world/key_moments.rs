@@ -58,7 +58,6 @@ fn describes(moment: &KeyMoment, consequence: &Noticed) -> bool {
 
 impl World {
     /// Records key moments from now on. Random runs and searches do without them.
-    #[doc(hidden)]
     pub fn watch_key_moments(&mut self) {
         let rules = self.protocol.key_rules().into();
         self.moments =
@@ -89,7 +88,6 @@ impl World {
     }
 
     /// The key moment of the last step, if playback holds at it.
-    #[doc(hidden)]
     pub fn new_key_moment(&self) -> Option<&KeyMoment> {
         self.latest_key_moment().filter(|it| it.step == self.steps && it.holds)?;
         self.key_moment()
@@ -101,19 +99,16 @@ impl World {
     }
 
     /// The latest key moment, even if it no longer holds the headline.
-    #[doc(hidden)]
     pub fn latest_key_moment(&self) -> Option<&KeyMoment> {
         Some(&self.moments.as_ref()?.latest.as_ref()?.moment)
     }
 
     /// The message whose arrival decided the latest key moment.
-    #[doc(hidden)]
     pub fn deciding_message(&self) -> Option<&Packet> {
         self.moments.as_ref()?.latest.as_ref()?.message.as_ref()
     }
 
     /// False if the run is outside the protocol's assumptions, so that its safety is not guaranteed.
-    #[doc(hidden)]
     pub fn has_guarantees(&self) -> bool {
         self.is_sound() && self.moments.as_ref().is_none_or(|it| !it.has_lost_guarantees)
     }

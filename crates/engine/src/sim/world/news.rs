@@ -9,7 +9,6 @@ use crate::translation::lookup;
 
 /// What a step is about.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct News<'w> {
     /// Where the headline comes from.
     pub source: NewsSource<'w>,
@@ -23,7 +22,6 @@ pub struct News<'w> {
 
 /// The sources of a headline, each of which goes before the later ones while it is current.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub enum NewsSource<'w> {
     /// A step that has decided something, with the consequence of that step that it describes.
     KeyMoment(&'w KeyMoment, Option<&'w Noticed>),
@@ -57,13 +55,11 @@ impl World {
     }
 
     /// True if playback holds at the last step. This is cheap, unlike [`World::news`].
-    #[doc(hidden)]
     pub fn has_just_decided(&self) -> bool {
         self.has_new_consequence() || self.new_key_moment().is_some()
     }
 
     /// True if the last step has a consequence that has not happened at another node before.
-    #[doc(hidden)]
     pub fn has_new_consequence(&self) -> bool {
         self.consequences().recent().last().is_some_and(|it| it.step == self.steps && !it.is_repeat)
     }
@@ -102,14 +98,12 @@ impl<'w> News<'w> {
     }
 
     /// True if playback holds at the deciding step, which it does not for a repetition.
-    #[doc(hidden)]
     pub fn holds(&self) -> bool {
         self.key_moment().is_some_and(|it| it.holds)
             || self.consequence().is_some_and(|it| !it.is_repeat)
     }
 
     /// True if the headline reports harm, whose explanation goes before that of a wait.
-    #[doc(hidden)]
     pub fn is_harm(&self) -> bool {
         !matches!(self.source, NewsSource::State | NewsSource::KeyMoment(_, None))
     }

@@ -19,7 +19,6 @@ impl World {
     }
 
     /// The same, but its log may lack the entries outside the window.
-    #[doc(hidden)]
     pub fn node_view_in(&self, node: NodeId, window: &Window) -> Option<NodeView> {
         self.host(node).process.as_ref().map(|process| self.view_of(node, &**process, window))
     }
@@ -66,7 +65,6 @@ impl World {
     }
 
     /// The same, but its log may lack the entries outside the window.
-    #[doc(hidden)]
     pub fn disk_view_in(&self, node: NodeId, window: &Window) -> Option<NodeView> {
         let host = self.host(node);
         let started = || self.view_of(node, &*self.started(node, &host.disk.durable), window);
@@ -79,13 +77,11 @@ impl World {
     }
 
     /// The entries that the cluster has ever committed or chosen, in order.
-    #[doc(hidden)]
     pub fn decided(&self) -> Vec<LogCell> {
         self.decided_in(&Window::WHOLE)
     }
 
     /// The same, but it may lack the entries outside the window.
-    #[doc(hidden)]
     pub fn decided_in(&self, window: &Window) -> Vec<LogCell> {
         self.protocol.decided_in(&self.ghost, window)
     }

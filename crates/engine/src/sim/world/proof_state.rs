@@ -7,7 +7,6 @@ use crate::protocol::theorems::{AnyState, Premises};
 impl World {
     /// The state for a proof. `past` has the actions of the run, each with the number of steps
     /// before it, and the nodes in `down` stay cut off.
-    #[doc(hidden)]
     pub fn proof_state<'a>(&'a self, past: &[&'a (u64, Action)], down: NodeSet) -> AnyState<'a> {
         let mut premises = Premises {
             cluster: self.cluster(),

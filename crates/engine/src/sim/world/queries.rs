@@ -162,32 +162,27 @@ impl World {
     }
 
     /// The configuration that a node uses, or the committed one while the node is down.
-    #[doc(hidden)]
     pub fn membership_at(&self, node: NodeId) -> Membership {
         self.protocol.membership(&self.ghost, self.host(node).process.as_deref(), self.cluster())
     }
 
     /// The node whose configuration matters now: the leader, or else the best candidate if that can be elected.
-    #[doc(hidden)]
     pub fn deciding_node(&self) -> Option<NodeId> {
         self.leader().or_else(|| self.best_candidate().filter(|node| self.is_electable(*node)))
     }
 
     /// The configuration of the deciding node, or else the committed one.
-    #[doc(hidden)]
     pub fn membership(&self) -> Membership {
         let process = self.deciding_node().and_then(|node| self.host(node).process.as_deref());
         self.protocol.membership(&self.ghost, process, self.cluster())
     }
 
     /// False for a learner, and for a node whose configuration is out of date.
-    #[doc(hidden)]
     pub fn is_electable(&self, node: NodeId) -> bool {
         self.membership_at(node).electable.contains(node)
     }
 
     /// The voters of a node's configuration that can exchange messages with it.
-    #[doc(hidden)]
     pub fn reachable_voters(&self, node: NodeId) -> NodeSet {
         let is_reached =
             |voter: &NodeId| self.host(*voter).is_awake() && self.links().is_whole(node, *voter);
@@ -195,13 +190,11 @@ impl World {
     }
 
     /// True if a node can exchange messages with a quorum of its own configuration.
-    #[doc(hidden)]
     pub fn reaches_quorum(&self, node: NodeId, kind: QuorumKind) -> bool {
         self.membership_at(node).has_quorum(kind, self.reachable_voters(node))
     }
 
     /// The running voter that is closest to reaching an election quorum.
-    #[doc(hidden)]
     pub fn best_candidate(&self) -> Option<NodeId> {
         let committed = self.protocol.membership(&self.ghost, None, self.cluster()).all_voters();
         let is_voter = |node: &NodeId| committed.contains(*node) || self.is_electable(*node);
@@ -266,7 +259,6 @@ impl World {
     }
 
     /// The same, but a long list is replaced by the text of [`Value::abridged`].
-    #[doc(hidden)]
     pub fn abridged_variables(&self, node: NodeId) -> Vec<NodeVariable> {
         let mut finder = LongLists { cluster: self.cluster(), found: Vec::new() };
         self.inspect_lists(node, &mut finder);
@@ -323,7 +315,6 @@ impl World {
     }
 
     /// A list that grows with the run: a node's variable, or without a node, a global.
-    #[doc(hidden)]
     pub fn list(&self, node: Option<NodeId>, name: &str) -> Option<Box<dyn SharedList>> {
         let Some(node) = node else {
             return (name == "committed").then(|| self.observer.history().copy());

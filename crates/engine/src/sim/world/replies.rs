@@ -12,13 +12,11 @@ impl World {
     }
 
     /// The different replies to a call that has no result yet, each with the nodes that sent it.
-    #[doc(hidden)]
     pub fn collected_replies(&self, call: CallId) -> &[(Reply, NodeSet)] {
         self.clients.collected.get(&call).map_or(&[], Vec::as_slice)
     }
 
     /// True if clients collect matching replies, and retry at every node.
-    #[doc(hidden)]
     pub fn has_wary_clients(&self) -> bool {
         self.protocol.matching_replies(&self.environment).is_some()
     }

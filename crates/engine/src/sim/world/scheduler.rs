@@ -255,7 +255,6 @@ impl World {
     }
 
     /// The purpose of the timer at this position.
-    #[doc(hidden)]
     pub fn timer_kind(&self, timer: usize) -> TimerKind {
         self.protocol.profile().timer(self.protocol.timer(timer).name).kind
     }

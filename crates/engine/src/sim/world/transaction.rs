@@ -6,7 +6,6 @@ use crate::protocol::transaction::{ABORT, COMMIT};
 
 impl World {
     /// The nodes that have the coordinator's role. The set is empty if the protocol commits no transaction.
-    #[doc(hidden)]
     pub fn coordinators(&self) -> NodeSet {
         match self.protocol.profile().workload {
             Workload::Transaction(role) => self.cluster().with_role(role).collect(),
@@ -21,7 +20,6 @@ impl World {
     }
 
     /// The node to ask for a commit, unless there is no transaction or its coordinator has no leader.
-    #[doc(hidden)]
     pub fn acting_coordinator(&self) -> Option<NodeId> {
         if self.elects_coordinator() { self.leader() } else { self.coordinators().iter().next() }
     }

@@ -24,7 +24,6 @@ pub(super) struct RequestToDecide {
 
 impl World {
     /// The value of the client's latest request to the coordinator, if it has sent one.
-    #[doc(hidden)]
     pub fn requested_decision(&self) -> Option<&Operation> {
         self.request_to_decide.as_ref().map(|request| &request.value)
     }

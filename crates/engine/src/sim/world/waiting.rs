@@ -4,7 +4,6 @@ use super::*;
 use crate::protocol::outcome::Outcome;
 use crate::protocol::waiting::{Focus, Round, Task};
 
-#[doc(hidden)]
 impl World {
     /// The replies that the running nodes are still collecting.
     pub fn rounds(&self, focus: Focus) -> Vec<Round> {

@@ -63,7 +63,6 @@ impl LabState {
     }
 
     /// Replays the way from a step to the outcome at the present one.
-    #[doc(hidden)]
     pub fn replay_outcome(&mut self, from: u64, told: &WhatIf) {
         let skipped = watching::skipped_in_what_if(self.run.session(), from, &told.deciding_steps);
         self.playback.replay_except(skipped, &mut self.run, from);

@@ -32,7 +32,6 @@ pub struct Board<'a> {
 }
 
 /// The area in which the reader places the dot of a call.
-#[non_exhaustive]
 pub struct Track {
     pub call: usize,
     /// The call with its client.
@@ -47,7 +46,6 @@ pub struct Track {
 
 /// What the reader is told about the dots.
 #[derive(Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Feedback {
     pub words: String,
     /// The first read that contradicts the order.

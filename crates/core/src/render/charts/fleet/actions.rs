@@ -16,7 +16,6 @@ pub const KEYS: usize = STORES_MAX;
 
 /// A statement, with the words that the page has for it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Action {
     pub statement: String,
     /// Its name on the main button.

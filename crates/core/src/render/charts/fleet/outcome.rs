@@ -26,7 +26,6 @@ fn voters(status: &RangeStatus) -> StoreSet {
 
 impl Moment<'_> {
     /// The headline and the explanation of a what-if whose action was at this time.
-    #[doc(hidden)]
     pub fn outcome(&self, acted: Micros) -> (String, String) {
         // An action such as a crash changes the ranges within its own instant.
         let before = Moment::new(self.session, Micros(acted.0.saturating_sub(1)));

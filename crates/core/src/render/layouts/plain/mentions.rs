@@ -17,7 +17,6 @@ const NO_VERBS: [&str; 4] = ["series", "los", "las", "veces"];
 
 /// A node's name in a text.
 #[derive(Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Mention<'m> {
     /// The bytes of the name.
     pub range: Range<usize>,

@@ -71,7 +71,6 @@ static ALL: [&Subject; 5] =
 static CODE: Deferred<&[&Subject; 5]> = Deferred::new(&ALL);
 
 /// Makes the subjects available, and so makes their code a part of the caller's download.
-#[doc(hidden)]
 pub fn provide() {
     CODE.provide(&ALL);
 }

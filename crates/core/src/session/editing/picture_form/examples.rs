@@ -4,7 +4,6 @@ use crate::language::msg;
 use crate::live::current_text;
 
 /// A plain figure that makes one point at its last stop.
-#[non_exhaustive]
 pub struct Example {
     /// Its name in the studio's address.
     pub name: &'static str,

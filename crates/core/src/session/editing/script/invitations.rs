@@ -7,7 +7,6 @@ use crate::scenario::statement::{AnnotationKind, Statement};
 impl Script {
     /// The text in which a stop hands its next action to the reader, under a label unless that is blank. Without a label, the
     /// stop keeps the action to itself. Returns `None` if the reader could not do that action on the picture.
-    #[doc(hidden)]
     pub fn with_invitation(&self, stop: usize, label: Option<&str>) -> Option<String> {
         let stop = self.stop(stop)?;
         let caption = stop.captions().last()?.note;

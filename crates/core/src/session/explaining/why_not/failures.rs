@@ -15,7 +15,6 @@ use crate::sim::world::World;
 
 /// A series of failed attempts.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Failures {
     pub headline: String,
     /// The first sentence of the cause, if the attempts themselves show it.

@@ -5,7 +5,6 @@ use crate::protocol::headline::CountKind;
 
 /// The reason why a node is counted, or why it is not.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Fate {
     Counted,
     /// No message of the round was seen.
@@ -42,7 +41,6 @@ pub enum Fate {
 
 /// The symbol of a fate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Mark {
     Counted,
     Waiting,

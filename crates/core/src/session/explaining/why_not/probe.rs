@@ -28,7 +28,6 @@ pub struct Writer {
 
 impl Session {
     /// A write or a proposal of what an author has `asked` for. A service and a transaction have no such request.
-    #[doc(hidden)]
     pub fn probe(&self, asked: Option<&str>) -> Option<Statement> {
         match self.world().protocol().profile().workload {
             Workload::Requests => self.next_write(Writer::default(), asked),
@@ -38,7 +37,6 @@ impl Session {
     }
 
     /// A write of what an author has `asked` for.
-    #[doc(hidden)]
     pub fn next_write(&self, writer: Writer, asked: Option<&str>) -> Option<Statement> {
         let world = self.world();
         if world.cluster().has_programs()
@@ -83,7 +81,6 @@ impl Session {
     }
 
     /// A proposal by this node.
-    #[doc(hidden)]
     pub fn next_proposal(&self, proposer: NodeId, asked: Option<&str>) -> Statement {
         let proposer = Word::new(self.world().cluster().name(proposer));
         let value = asked.map(String::from).or_else(|| self.value_of_story());

@@ -25,7 +25,6 @@ const SETTLING: Micros = Micros::from_millis(2_000);
 
 /// Actions that have ended a wait in a trial.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Remedy {
     /// The actions in the middle of a sentence: "restart B".
     pub words: String,

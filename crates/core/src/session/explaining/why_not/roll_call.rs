@@ -15,7 +15,6 @@ use quorarium_engine::translation::substitute;
 
 /// The fates of all voters. Nodes are given by their indexes.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct RollCall {
     /// The step that it describes. For a lost election, that is an earlier one.
     pub step: u64,
@@ -29,7 +28,6 @@ pub struct RollCall {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Row {
     pub node: usize,
     pub fate: Fate,

@@ -7,7 +7,6 @@ use crate::sim::world::World;
 
 impl Session {
     /// The statements after which the cluster runs by itself, as it does in a new lab.
-    #[doc(hidden)]
     pub fn unstaging(&self) -> Vec<String> {
         let world = self.world();
         let mut statements = Vec::new();
@@ -23,7 +22,6 @@ impl Session {
     }
 
     /// The statement with which the oracle names a running node as the leader of all that it reaches, if there is an oracle.
-    #[doc(hidden)]
     pub fn oracles_choice(&self, leader: NodeId) -> Option<String> {
         let world = self.world();
         let is_possible =

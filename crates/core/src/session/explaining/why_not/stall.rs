@@ -24,7 +24,6 @@ const BETWEEN_CHECKS: Micros = Micros::from_millis(20);
 
 /// A wait that needs the reader.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Stall {
     /// The cause, in a few short sentences.
     pub cause: String,
@@ -83,7 +82,6 @@ impl StallWatch {
     }
 
     /// The elections or proposals that keep failing, at the last step that was followed.
-    #[doc(hidden)]
     pub fn failures(&self) -> Option<&Failures> {
         self.attempts.failures()
     }

@@ -22,7 +22,6 @@ const PROMPT: Micros = Micros::from_millis(1_000);
 
 /// Something that has not happened yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Wait {
     /// No node knows what is committed at the index of this entry.
     Entry(LogCell),

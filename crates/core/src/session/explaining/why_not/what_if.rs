@@ -58,7 +58,6 @@ pub enum Wording {
 
 /// What the reader is told.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct WhatIf {
     /// The most important outcome, in one sentence.
     pub headline: String,
@@ -73,7 +72,6 @@ pub struct WhatIf {
 impl Session {
     /// Lets a cluster that runs by itself settle after the reader's actions. If they have no visible effect, a client sends what
     /// the author has `asked` for, which the returned span records.
-    #[doc(hidden)]
     pub fn play_out(&mut self, mut span: Span, asked: Option<&str>) -> Span {
         self.seek(self.last_step());
         let start = self.position();
@@ -102,7 +100,6 @@ impl Session {
     }
 
     /// Compares the start of a span with the present step, to which [`Session::play_out`] has played it.
-    #[doc(hidden)]
     pub fn what_if(&self, span: Span, wording: Wording) -> WhatIf {
         let _names = self.use_display_names();
         let settles = settling::look_ahead(self.world()).elections == 0;

@@ -26,7 +26,6 @@ const NAMES: [&[&str]; 11] = [
 ];
 
 /// The variables that a typed name may stand for, depending on the protocol.
-#[doc(hidden)]
 pub fn meant_variables(typed: &str) -> impl Iterator<Item = &'static str> + use<> {
     let typed = folded(typed);
     let rows = NAMES.into_iter().filter(move |names| names.iter().any(|it| folded(it) == typed));

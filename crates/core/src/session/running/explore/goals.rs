@@ -65,7 +65,6 @@ impl Goals {
 
 impl Session {
     /// Reads a condition, and checks that a search from the current step can decide it.
-    #[doc(hidden)]
     pub fn read_goal(&self, text: &str) -> Result<Condition, Diagnostic> {
         let condition = text.parse::<Condition>()?.as_meant(self.facts());
         // A search adds no nodes, so an unknown name is always a mistake.
@@ -103,7 +102,6 @@ impl Session {
     }
 
     /// Where the current branch leaves its parent, and the world there.
-    #[doc(hidden)]
     pub fn fork(&self) -> Option<(Bookmark, &World)> {
         let history = &self.context.history;
         let branch = &history.branches()[history.current()];

@@ -19,7 +19,6 @@ const EVENTS_MAX: u64 = 300_000;
 
 impl FleetSession {
     /// Performs an action, and runs until every range with a quorum has a leader and no change is in progress.
-    #[doc(hidden)]
     pub fn try_out(&mut self, action: &Statement) -> Result<(), Diagnostic> {
         let (start, events) = (self.fleet.now(), self.fleet.counts().events);
         self.perform_within(action, EVENTS_MAX)?;
@@ -37,13 +36,11 @@ impl FleetSession {
     }
 
     /// The latest action or setting, with its time.
-    #[doc(hidden)]
     pub fn last_move(&self) -> Option<(Micros, &Statement)> {
         self.moves.last().map(|(at, statement)| (at.time, statement))
     }
 
     /// Returns to the state before that move.
-    #[doc(hidden)]
     pub fn undo(&mut self) -> Result<(), Diagnostic> {
         let Some((time, _)) = self.last_move() else { return Ok(()) };
         let mut point = self.point();

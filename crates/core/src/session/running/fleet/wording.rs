@@ -6,7 +6,6 @@ use crate::protocol::time::Micros;
 impl FleetSession {
     /// Like [`FleetSession::to_scenario`], but begins with `loaded`, the text that this session was loaded from, if that leads
     /// to the same state.
-    #[doc(hidden)]
     pub fn continued(&self, loaded: &str, instant: Micros) -> String {
         let TextEnd::At(end, moves) = self.text_end else { return self.to_scenario(instant) };
         let rest = (end.time <= instant)

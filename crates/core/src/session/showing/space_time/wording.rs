@@ -7,9 +7,7 @@ use crate::sim::network::{Body, Packet};
 use crate::sim::world::World;
 
 /// What a message's label says.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Wording {
     /// Its name, or what a reply says.
     pub name: String,

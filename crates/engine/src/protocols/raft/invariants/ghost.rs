@@ -66,7 +66,6 @@ impl Ghost {
     }
 
     /// The entries that any server has ever committed, as they are drawn.
-    #[doc(hidden)]
     pub fn cells(&self, window: &Window) -> Vec<LogCell> {
         let mut cells = Vec::new();
         for log in std::iter::once(&self.committed).chain(&self.committed_earlier) {

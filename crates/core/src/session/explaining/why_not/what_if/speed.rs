@@ -19,7 +19,6 @@ const MEASURING_STEPS: u64 = 2_000;
 impl Session {
     /// Sends the request that tests the cluster at once, if the leader is going to stay. Later, it would also wait for the reply
     /// to a heartbeat, and the reader would blame their own action for the delay.
-    #[doc(hidden)]
     pub fn probe_latency(&mut self, span: Span, asked: Option<&str>) -> Span {
         let world = self.world();
         let is_steady =
