@@ -127,7 +127,7 @@ enum Command {
         lessons: Vec<PathBuf>,
     },
     /// Build the summaries and the comparison table that the web app loads.
-    #[command(hide = true, alias = "compile-handouts")]
+    #[command(hide = true)]
     CompileSummaries { folder: PathBuf, out: PathBuf },
     /// Write the manual as HTML pages, given the root of a checkout.
     #[command(hide = true)]

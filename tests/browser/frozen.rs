@@ -94,9 +94,7 @@ const CORRECTIONS: &[Correction] = &[
         link: "etcd, kubectl apply",
         now: || {
             json!({ "notice": "The state at this step differs from the one that was shared. \
-                The scenario or the simulator has changed since the link was created. \
-                Older links may replay differently because \
-                Kubernetes pods and etcd's membership changes, watches, leases and locks now behave as they do in the real systems." })
+                The scenario or the simulator has changed since the link was created." })
         },
         reason: "Kubernetes objects name their owner by its UID, which is part of the state.",
     },
@@ -117,8 +115,7 @@ const CORRECTIONS: &[Correction] = &[
         link: "multi-raft, a store crashes",
         now: || {
             json!({ "notice": "This state differs from the one that was shared. Either the run was stopped early, \
-                or this version of Quorarium simulates the run differently. Older links may replay differently because PreVote, CheckQuorum, \
-                failover and leadership transfers now work as they do in CockroachDB and TiKV." })
+                or this version of Quorarium simulates the run differently." })
         },
         reason: "Multi-Raft runs with PreVote and CheckQuorum by default.",
     },

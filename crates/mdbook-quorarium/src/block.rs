@@ -120,8 +120,7 @@ impl Block {
 
     /// The view for this kind of content. A default from `book.toml` that the content does not have is ignored.
     pub fn view(&self, kind: Kind) -> Result<Option<&str>, String> {
-        // A lesson ignores its view, but accepts a lab's views for compatibility.
-        let views = if kind == Kind::Lesson { Kind::Lab.views() } else { kind.views() };
+        let views = kind.views();
         match self.settings.attribute("view") {
             Some(view) if views.contains(&view) => Ok(Some(view)),
             Some(view) if self.gives("view") => Err(match views {

@@ -21,7 +21,7 @@ pub struct Arguments {
     /// The output folder.
     out: PathBuf,
     /// The folder from which the reference pages are built.
-    #[arg(long, alias = "handouts", default_value = "content/summaries")]
+    #[arg(long, default_value = "content/summaries")]
     summaries: PathBuf,
     /// Write only what the page in this folder of the output needs, such as `quorums` or `reference`.
     #[arg(long, value_name = "NAME")]

@@ -186,7 +186,6 @@ impl FleetPage {
             Purpose::Show(mut wanted) => {
                 if wanted.fingerprint.is_some_and(|it| it != session.fingerprint()) {
                     self.handle.notify(tr!("This state differs from the one that was shared. Either the run was stopped early, or this version of Quorarium simulates the run differently."));
-                    self.handle.notify(tr!("Older links may replay differently because PreVote, CheckQuorum, failover and leadership transfers now work as they do in CockroachDB and TiKV."));
                 }
                 self.handle.notify(notice(&session.warnings(&wanted.text)));
                 self.departure = None;

@@ -47,8 +47,6 @@ pub struct Words {
     pub default_server: &'static str,
     /// The sentence that excuses a stale read, if only some reads may be stale.
     pub stale_reads: Option<&'static str>,
-    /// The sentence that says what has been corrected since links to the protocol were first made.
-    pub corrections: Option<&'static str>,
 }
 
 impl Words {
@@ -74,7 +72,6 @@ impl Words {
         leader_as_object: Some(msg!("leader {name}")),
         default_server: msg!("the leader"),
         stale_reads: None,
-        corrections: None,
     };
 
     /// A leader that has this role and this name, as the object of a verb: "leader A".

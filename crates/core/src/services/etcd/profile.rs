@@ -101,9 +101,6 @@ const VARIABLES: Variables = Variables {
 
 const WORDS: Words = Words {
     stale_reads: Some(msg!("etcd allows serializable reads to be stale.")),
-    corrections: Some(msg!(
-        "Older links may replay differently because Kubernetes pods and etcd's membership changes, watches, leases and locks now behave as they do in the real systems."
-    )),
     ..Words::USUAL
 };
 

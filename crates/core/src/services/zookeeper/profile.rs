@@ -96,9 +96,6 @@ const VARIABLES: Variables = Variables {
 const WORDS: Words = Words {
     truncated: msg!("discarded"),
     default_server: msg!("the client's server"),
-    corrections: Some(msg!(
-        "Older links may replay differently because a request without a connection now fails, and the Kafka controller and service discovery watch their znodes, as they do in the real systems."
-    )),
     ..Words::USUAL
 };
 

@@ -177,10 +177,6 @@ impl LabState {
         let own_branch = Bookmark::of(&opened.session).branch;
         let start = self.story_start(text, link);
         let missed = go_to(&mut opened.session, text, link, start, opened.problems.is_empty());
-        let differs =
-            link.fingerprint.is_some() && !(missed.is_empty() && opened.problems.is_empty());
-        let profile = opened.session.world().protocol().profile();
-        let correction = profile.words.corrections.filter(|_| differs).map(lookup);
         self.replace(opened.session);
         self.show_as_linked(link, own_branch);
         if matches!(text, ScenarioText::Packed(_) | ScenarioText::Saved(_)) {
@@ -190,7 +186,6 @@ impl LabState {
         self.sharing.origin = origin;
         self.sharing.from.clone_from(&link.from);
         problems.extend(failures(&opened.problems, opened.is_truncated));
-        problems.extend(correction.map(str::to_string));
         problems.extend(opened.warnings.first().map(Diagnostic::sentence));
         self.sharing.notice = [missed, problems].concat().join(" ");
         // A local file or a given text has no URL yet, so it will get its own entry in the browser's history.
