@@ -113,8 +113,14 @@ fn the_proofs_of_the_plan_fit_their_slides_and_label_their_nodes() {
 fn the_browser_prints_the_sheets_of_the_command_line_and_nothing_else() {
     let Some(browser) = Browser::open() else { return };
     let topics = worksheet::topics(&["raft", "zab-sync"]).unwrap();
-    let sheets =
-        ["Student 1", "Student 2"].map(|it| Sheet::new(&topics, 7, 48151, Some(it)).unwrap());
+    let sheets = ["Student 1", "Student 2"].map(|it| {
+        Sheet::of(
+            &quorarium::practice::worksheet::choose(&topics, 7, 48151, false),
+            48151,
+            Some(it),
+        )
+        .unwrap()
+    });
     let expected = worksheet::to_articles(&sheets.each_ref().map(|it| (it, Document::Questions)));
     browser.run(async |page| {
         page.open("#/teach/worksheets?topics=raft&students=2&seed=48151").await?;

@@ -140,7 +140,10 @@ fn captions(text: &str) -> Vec<String> {
         }
         let mut kinds = AnnotationKind::ALL
             .into_iter()
-            .filter(|it| ![AnnotationKind::Lesson, AnnotationKind::About].contains(it))
+            .filter(|it| {
+                ![AnnotationKind::Lesson, AnnotationKind::About, AnnotationKind::Invite]
+                    .contains(it)
+            })
             .filter(|it| !it.is_drawing());
         let text = kinds.find_map(|kind| statement.annotation(kind));
         text.filter(|it| !it.is_empty()).map(str::to_string)

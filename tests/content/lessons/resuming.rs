@@ -11,17 +11,6 @@ use std::rc::Rc;
 
 const OWN: &str = include_str!("../../data/frozen/own-format6.md");
 
-/// What the reader sees of the text.
-fn text(player: &Player) -> Vec<ShownBlock> {
-    let mut blocks = player.seen().to_vec();
-    for block in &mut blocks {
-        if let ShownBlock::Goal(goal) = block {
-            goal.in_reach = None;
-        }
-    }
-    blocks
-}
-
 /// Returns what differs after a reload.
 fn reload(player: &Player, session: &Session) -> Option<&'static str> {
     let (mut resumed, mut script) = Player::enter(player.lesson().clone(), player.part()).unwrap();
@@ -32,7 +21,7 @@ fn reload(player: &Player, session: &Session) -> Option<&'static str> {
         ("state", run.fingerprint() == session.fingerprint()),
         ("position", run.point().at == session.point_in_text(&session.point())),
         ("record", resumed.record(&run) == player.record(session)),
-        ("text", text(&resumed) == text(player) && resumed.slid() == player.slid()),
+        ("text", resumed.seen() == player.seen() && resumed.slid() == player.slid()),
     ];
     checks.iter().find(|(_, is_same)| !is_same).map(|(what, _)| *what)
 }
@@ -102,7 +91,7 @@ fn with_run(player: &Player, run: &Session) -> Query {
 #[test]
 fn a_record_keeps_its_answers_and_goals_when_paragraphs_are_added() {
     let work = |player: &Player| {
-        Vec::from_iter(text(player).into_iter().filter(|it| !matches!(it, ShownBlock::Plain(_))))
+        Vec::from_iter(player.seen().into_iter().filter(|it| !matches!(it, ShownBlock::Plain(_))))
     };
     for old in [OWN, include_str!("../../data/frozen/own-format5.md")] {
         let new = old.replace("```predict", "\nA new paragraph.\n\n```predict").replacen(

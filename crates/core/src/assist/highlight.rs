@@ -11,7 +11,9 @@ pub(super) const CONNECTIVES: [&str; 3] = ["and", "or", "not"];
 
 /// True for a statement that takes the rest of its line as plain text.
 pub(super) fn is_prose(verb: &str) -> bool {
-    let has_syntax = |kind: AnnotationKind| kind == AnnotationKind::About || kind.is_drawing();
+    let has_syntax = |kind: AnnotationKind| {
+        [AnnotationKind::About, AnnotationKind::Invite].contains(&kind) || kind.is_drawing()
+    };
     AnnotationKind::ALL.into_iter().any(|kind| kind.word() == verb && !has_syntax(kind))
 }
 

@@ -33,7 +33,7 @@ use crate::scenario::parse::parse_statement;
 use crate::scenario::statement::Statement;
 use crate::session::Session;
 pub use crate::session::Simulation;
-use crate::session::past::bookmark::{Bookmark, BranchPoint};
+use crate::session::past::bookmark::BranchPoint;
 use crate::session::running::fleet::FleetSession;
 use crate::session::showing::reserved::Reserved;
 use script::{holds, said, set_up};
@@ -484,7 +484,6 @@ impl Player {
                     is_reached: false,
                     hints: 0,
                     was_shown: false,
-                    in_reach: None,
                     is_lost: false,
                     reason: Text::new(),
                 })
@@ -533,10 +532,6 @@ impl Player {
             let _names = session.use_names();
             let reason = lost.map(|(_, reason)| filled(reason, session.facts(), &mut Vec::new()));
             (goal.is_lost, goal.reason) = (lost.is_some(), reason.unwrap_or_default());
-            if !ways.is_empty() && !goal.is_lost {
-                let BranchPoint { branch, at } = session.point();
-                goal.in_reach = Some(Bookmark { branch, step: at.step });
-            }
         }
         if is_new {
             self.show_more(session);

@@ -136,17 +136,6 @@ pub enum Document {
 }
 
 impl Sheet {
-    /// Draws `count` problems, spread evenly over the families. Every student gets the same topics in the same order. A
-    /// sheet does not depend on the other students, or on the capitalization of the name.
-    pub fn new(
-        topics: &[&Family],
-        count: usize,
-        seed: u32,
-        student: Option<&str>,
-    ) -> Result<Sheet, String> {
-        Sheet::of(&choose(topics, count, seed.into(), false), seed.into(), student)
-    }
-
     /// Draws one problem for each family that [`choose`] has returned.
     pub fn of(chosen: &[&Family], seed: u64, student: Option<&str>) -> Result<Sheet, String> {
         // The seed is part of the name, so that two students never swap sheets from one seed to another. A wide seed comes last,

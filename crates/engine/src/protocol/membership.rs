@@ -67,14 +67,9 @@ impl Configuration {
         self.groups().all(|group| (group & nodes).len() >= sizes.size(kind, group.len()))
     }
 
-    /// True if two groups of nodes without a common one could decide, one by each configuration.
-    pub fn can_part(&self, other: &Configuration) -> bool {
-        self.can_part_with(other, QuorumSizes::default())
-    }
-
     /// True if an election quorum of either configuration can miss a quorum of the other. Two commit quorums need not
     /// intersect.
-    pub(crate) fn can_part_with(&self, other: &Configuration, sizes: QuorumSizes) -> bool {
+    pub(crate) fn can_part(&self, other: &Configuration, sizes: QuorumSizes) -> bool {
         use QuorumKind::{Commit, Election};
         let all = self.all_voters() | other.all_voters();
         [(Election, Election), (Election, Commit), (Commit, Election)].iter().any(
@@ -286,12 +281,12 @@ mod tests {
 
     #[test]
     fn one_server_more_or_less_leaves_no_two_majorities_apart() {
-        assert!(!config("A,B,C").can_part(&config("A,B,C,D")));
-        assert!(!config("A,B,C,D").can_part(&config("A,B,C")));
-        assert!(config("A,B,C").can_part(&config("A,B,C,D,E")));
-        assert!(!config("A,B,C,D,E").can_part(&config("A,B,C,D")));
-        assert!(config("A,B,C,D,E").can_part(&config("A,B,D")));
-        assert!(!config("A,B,C").can_part(&config("A,B,C&A,B,C,D,E")));
-        assert!(!config("A,B,C&A,B,C,D,E").can_part(&config("A,B,C,D,E")));
+        assert!(!config("A,B,C").can_part(&config("A,B,C,D"), QuorumSizes::default()));
+        assert!(!config("A,B,C,D").can_part(&config("A,B,C"), QuorumSizes::default()));
+        assert!(config("A,B,C").can_part(&config("A,B,C,D,E"), QuorumSizes::default()));
+        assert!(!config("A,B,C,D,E").can_part(&config("A,B,C,D"), QuorumSizes::default()));
+        assert!(config("A,B,C,D,E").can_part(&config("A,B,D"), QuorumSizes::default()));
+        assert!(!config("A,B,C").can_part(&config("A,B,C&A,B,C,D,E"), QuorumSizes::default()));
+        assert!(!config("A,B,C&A,B,C,D,E").can_part(&config("A,B,C,D,E"), QuorumSizes::default()));
     }
 }

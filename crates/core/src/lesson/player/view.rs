@@ -3,7 +3,6 @@
 use super::super::prose::Text;
 use super::super::{Block, Do, Predict};
 use crate::scenario::diagnostic::Diagnostic;
-use crate::session::past::bookmark::Bookmark;
 
 /// An error in a lesson: something that does not hold.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -72,8 +71,6 @@ pub struct Goal {
     pub hints: usize,
     /// True if the solution was played.
     pub was_shown: bool,
-    /// The last position at which its `lost` condition was false.
-    pub in_reach: Option<Bookmark>,
     /// True if it can no longer be reached from the current position.
     pub is_lost: bool,
     /// Why it can no longer be reached. It is empty if it still can, or if the author gave no reason.

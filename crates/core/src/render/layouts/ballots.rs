@@ -29,7 +29,6 @@ pub static BALLOTS: Stage = Stage {
     beside: |scene, layout, seen| partition::behind(scene, layout, beside(scene, layout, seen)),
     describe,
     lanes: |_| Vec::new(),
-    has_members_on_the_right: true,
 };
 
 fn layout(scene: &Scene, frame: Frame, _: Beside) -> Layout {

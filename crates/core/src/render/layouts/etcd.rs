@@ -24,8 +24,7 @@ use keys::KEYS;
 use plan::Plan;
 
 /// The network, the store and the logs.
-pub static ETCD: Stage =
-    Stage { layout, beside, describe: describe_service, lanes, has_members_on_the_right: true };
+pub static ETCD: Stage = Stage { layout, beside, describe: describe_service, lanes };
 
 pub(in crate::render) static STAGES: ServiceStages = ServiceStages {
     alone: &ETCD,

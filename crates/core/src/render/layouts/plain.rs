@@ -66,7 +66,6 @@ static STAGE: Stage = Stage {
     },
     describe,
     lanes: |_| Vec::new(),
-    has_members_on_the_right: false,
 };
 
 /// Adds what the settings of a scene ask for, once it has its emphasis.

@@ -20,7 +20,6 @@ pub static RECIPES: Stage = Stage {
     beside: |scene, layout, seen| service::beside(&TREE, scene, layout, seen),
     describe: describe_service,
     lanes,
-    has_members_on_the_right: false,
 };
 
 pub(in crate::render) static STAGES: ServiceStages = ServiceStages {

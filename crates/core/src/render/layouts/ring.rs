@@ -26,7 +26,6 @@ pub static RING: Stage = Stage {
     },
     describe: rows::describe,
     lanes: |_| Vec::new(),
-    has_members_on_the_right: false,
 };
 
 /// The least and the greatest radius of a node.

@@ -31,8 +31,6 @@ pub struct Stage {
     pub describe: fn(&Scene) -> String,
     /// The lanes that this stage adds to the timeline.
     pub lanes: fn(&Scene) -> Vec<Lane>,
-    /// True if members are drawn at the right edge too.
-    pub has_members_on_the_right: bool,
 }
 
 /// A stage, together with the function that draws the frames of its moving picture.

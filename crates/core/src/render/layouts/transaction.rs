@@ -27,7 +27,6 @@ pub static TRANSACTION: Stage = Stage {
     beside: |scene, layout, seen| partition::behind(scene, layout, beside(scene, layout, seen)),
     describe,
     lanes: |_| Vec::new(),
-    has_members_on_the_right: false,
 };
 
 /// A participant's state, which is read from its disk while it is down.

@@ -455,7 +455,7 @@ fn quorums_overlap(change: &Change) -> Verdict {
     // A follower may learn of several changes at once, but the leader makes them one at a time.
     if server.leads
         && before != config
-        && before.can_part_with(config, cluster.quorums())
+        && before.can_part(config, cluster.quorums())
         && !was_joint()
     {
         return Err(tr!(

@@ -54,8 +54,7 @@ pub enum AnnotationKind {
 }
 
 impl AnnotationKind {
-    /// All of them except [`Self::Invite`], because the length of a released array cannot change.
-    pub const ALL: [Self; 12] = [
+    pub const ALL: [Self; 13] = [
         Self::Title,
         Self::Note,
         Self::Aside,
@@ -68,6 +67,7 @@ impl AnnotationKind {
         Self::Name,
         Self::Group,
         Self::Detour,
+        Self::Invite,
     ];
 
     /// Its word in a scenario.
