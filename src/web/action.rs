@@ -100,18 +100,8 @@ pub enum UiAction {
     Keys(bool),
     /// Retries the downloads that failed.
     Fetch,
-    /// A command of the sheets and notices that every page has.
-    Task(String),
-    /// A command of the console.
-    Console(String),
     /// Replaces the current run with this scenario text.
     Text(String),
-    /// A command of a lesson.
-    HostCommand(String),
-    /// Toggles presenter mode if the text is empty. Otherwise the text is a command for the presenter.
-    Present(String),
-    /// A command of a lab's Story panel.
-    Story(String),
     /// Hands the run back to its lesson.
     ToLesson,
     /// Switches between light and dark.
@@ -122,9 +112,7 @@ pub enum UiAction {
     Lie(usize),
     /// Shows the reason why a disabled button does nothing.
     Refuse(String),
-    /// A command of a lab's "Can this happen?" panel.
-    Explore(String),
-    /// Any other command, with the prefix of its enum.
+    /// A command, with the prefix of its enum. `present` without any words toggles presenter mode.
     Command(&'static str, String),
     /// Opens the Why panel for the selected target.
     WhySelected,
@@ -192,7 +180,7 @@ impl UiAction {
             ("only", "all") => UiAction::FilterEvents(None),
             ("only", only) => UiAction::FilterEvents(Some(only.parse().ok()?)),
             ("earlier", "") => UiAction::Earlier,
-            ("present", "") => UiAction::Present(String::new()),
+            ("present", "") => UiAction::Command("present", String::new()),
             ("to-lesson", "") => UiAction::ToLesson,
             ("reset", "") => UiAction::Reset,
             ("bring-back", "") => UiAction::BringBack,
@@ -204,7 +192,7 @@ impl UiAction {
             (_, "") => return None,
             (prefix, words) => {
                 let prefix = commands::PREFIXES.split(' ').find(|it| *it == prefix)?;
-                commands::action(prefix, words.to_string())
+                UiAction::Command(prefix, words.to_string())
             }
         })
     }

@@ -127,7 +127,7 @@ fn letter(name: &str) -> Option<UiAction> {
         's' | 'S' => UiAction::parse("sheet share")?,
         '/' => UiAction::parse("sheet search")?,
         'n' | 'N' => UiAction::parse("story add")?,
-        'p' | 'P' => UiAction::Present(String::new()),
+        'p' | 'P' => UiAction::Command("present", String::new()),
         '?' => UiAction::parse("sheet keys")?,
         'k' | 'i' | 't' | 'c' | 'd' | 'x' | 'l' | 'u' | 'b' => UiAction::Letter(letter),
         'K' | 'I' | 'T' | 'C' | 'D' | 'X' | 'L' | 'U' => {

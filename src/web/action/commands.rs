@@ -19,37 +19,9 @@ pub(crate) trait Commands: std::str::FromStr {
 
     /// The command that an action carries, if the action has this enum's prefix.
     fn of(action: &UiAction) -> Option<Self> {
-        Self::read(words(action, Self::PREFIX)?)
+        let UiAction::Command(prefix, words) = action else { return None };
+        if *prefix == Self::PREFIX && !words.is_empty() { Self::read(words) } else { None }
     }
-}
-
-/// The action that carries a command. Some prefixes have their own variant, because those variants are part of the public API.
-pub(crate) fn action(prefix: &'static str, words: String) -> UiAction {
-    match prefix {
-        "task" => UiAction::Task(words),
-        "console" => UiAction::Console(words),
-        "guide" => UiAction::HostCommand(words),
-        "present" => UiAction::Present(words),
-        "story" => UiAction::Story(words),
-        "explore" => UiAction::Explore(words),
-        _ => UiAction::Command(prefix, words),
-    }
-}
-
-/// The command in an action that has this prefix.
-#[cfg(any(test, target_arch = "wasm32"))]
-fn words<'a>(action: &'a UiAction, wanted: &str) -> Option<&'a str> {
-    let (prefix, words) = match action {
-        UiAction::Task(words) => ("task", words),
-        UiAction::Console(words) => ("console", words),
-        UiAction::HostCommand(words) => ("guide", words),
-        UiAction::Present(words) => ("present", words),
-        UiAction::Story(words) => ("story", words),
-        UiAction::Explore(words) => ("explore", words),
-        UiAction::Command(prefix, words) => (*prefix, words),
-        _ => return None,
-    };
-    (prefix == wanted && !words.is_empty()).then_some(words)
 }
 
 /// Defines an enum of commands. In a `data-do` attribute, a command is the prefix, its name and its arguments, separated
@@ -101,7 +73,7 @@ macro_rules! commands {
 
         impl From<$type> for $crate::web::action::UiAction {
             fn from(command: $type) -> Self {
-                $crate::web::action::commands::action($prefix, command.to_string())
+                Self::Command($prefix, command.to_string())
             }
         }
 

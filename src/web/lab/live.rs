@@ -422,18 +422,18 @@ impl Playable for LiveLab {
             UiAction::Source(ref rule)
                 if self.sources.has_failed()
                     && self.state.view_options.source_rule.as_ref() == Some(rule) => {}
-            UiAction::Story(_) | UiAction::Explore(_) if !self.has_story => {}
-            UiAction::Command(..) if let Some(code) = self.handle.loaded(dialogs::CODE) => {
+            UiAction::Command("story", _) | UiAction::Command("explore", _) if !self.has_story => {}
+            UiAction::Command("lab", _) if let Some(code) = self.handle.loaded(dialogs::CODE) => {
                 let effect = (code.apply)(&mut self.state, &action);
                 self.carry_out(effect);
             }
-            UiAction::Console(_) | UiAction::Remedy(_) if !has_scenarios() => {
+            UiAction::Command("console", _) | UiAction::Remedy(_) if !has_scenarios() => {
                 self.state.waiting.push(action)
             }
             UiAction::Remedy(index) if let Some(look) = self.handle.loaded(run_views::CODE) => {
                 (look.perform_remedy)(&mut self.state, index);
             }
-            UiAction::Console(words) => {
+            UiAction::Command("console", words) => {
                 console::code(&self.handle)
                     .iter()
                     .for_each(|it| (it.apply)(&mut self.state, &words));

@@ -377,15 +377,17 @@ impl LabState {
                 Err(message) => self.refusal = message,
             },
             UiAction::BringBack => self.bring_back(),
-            UiAction::Story(command) => self.story.queue.push(command),
-            UiAction::Explore(_) if run.session().world().has_code() => {}
-            UiAction::Explore(command) => self.ask.queue.push(command),
+            UiAction::Command("story", command) => self.story.queue.push(command),
+            UiAction::Command("explore", _) if run.session().world().has_code() => {}
+            UiAction::Command("explore", command) => self.ask.queue.push(command),
             UiAction::Keys(are_on) => options.has_keys = are_on,
             // While a story is open, every way to present starts from its beginning.
-            UiAction::Present(words) if words.is_empty() && options.shown_story().is_some() => {
+            UiAction::Command("present", words)
+                if words.is_empty() && options.shown_story().is_some() =>
+            {
                 self.story.queue.push("present".to_string());
             }
-            UiAction::Present(words) if words.is_empty() => options.toggle_presenting(),
+            UiAction::Command("present", words) if words.is_empty() => options.toggle_presenting(),
             // `resolve` has already translated the first of these actions. The page handles the rest.
             UiAction::Press(_)
             | UiAction::OpenSelected
@@ -395,13 +397,9 @@ impl LabState {
             | UiAction::Notable(_)
             | UiAction::Letter(_)
             | UiAction::NextBranch
-            | UiAction::Present(_)
             | UiAction::Theme
             | UiAction::Fetch
-            | UiAction::Task(_)
-            | UiAction::Console(_)
             | UiAction::Text(_)
-            | UiAction::HostCommand(_)
             | UiAction::Command(..)
             | UiAction::Remedy(_)
             | UiAction::ToLesson => {}

@@ -317,7 +317,7 @@ impl Player {
                 self.show(Some(sheet).filter(|it| self.shown.sheet != Some(*it)))
             }
             UiAction::Close if self.shown.sheet.is_some() => self.show(None),
-            UiAction::Present(ref words) if words.is_empty() => {
+            UiAction::Command("present", ref words) if words.is_empty() => {
                 (self.shown.is_presenting, self.shown.sheet) = (!self.shown.is_presenting, None);
                 self.acted();
             }
@@ -421,7 +421,7 @@ impl Player {
             }
             UiAction::Sheet(Sheet::Share) => is_alone && self.page.toolbar().is_some(),
             UiAction::Sheet(_) => is_alone,
-            UiAction::Present(_) => is_alone && self.page.caption().is_some(),
+            UiAction::Command("present", _) => is_alone && self.page.caption().is_some(),
             UiAction::StepBy(_)
             | UiAction::Seek(_)
             | UiAction::End

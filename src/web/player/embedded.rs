@@ -103,7 +103,7 @@ fn admit(player: &mut Player, action: UiAction) -> Option<UiAction> {
         | UiAction::Remedy(_)
         | UiAction::Letter(_)
         | UiAction::OpenRequest(_)
-        | UiAction::Console(_)
+        | UiAction::Command("console", _)
         | UiAction::Open(_)
         | UiAction::OpenSelected
         | UiAction::Sheet(Sheet::Request | Sheet::Settings | Sheet::Partition | Sheet::Heal) => {

@@ -69,7 +69,7 @@ pub(super) fn key_action(key: &Key, is_covered: bool, shows_address: bool) -> Op
         "ArrowRight" | "ArrowDown" if key.shift => UiAction::StepBy(1),
         "ArrowLeft" | "ArrowUp" if key.shift => UiAction::StepBy(-1),
         " " => UiAction::TogglePlay,
-        "Escape" if !shows_address => UiAction::Present(String::new()),
+        "Escape" if !shows_address => UiAction::Command("present", String::new()),
         "Escape" | "q" | "Q" => Command::Address.into(),
         "w" | "W" => Command::Notes.into(),
         "f" | "F" => Command::FullScreen.into(),

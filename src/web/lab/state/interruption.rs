@@ -22,7 +22,7 @@ impl LabState {
             UiAction::Headline(true) | UiAction::TogglePlay | UiAction::Close => {
                 playback.end_replay(run);
             }
-            UiAction::Present(_) => playback.skip_to_end(run),
+            UiAction::Command("present", _) => playback.skip_to_end(run),
             _ if refers_to_step(action) => playback.leave_replay(run),
             _ => {}
         }
@@ -42,8 +42,8 @@ fn refers_to_step(action: &UiAction) -> bool {
                 | UiAction::Skip
                 | UiAction::Statement(_)
                 | UiAction::Lie(_)
-                | UiAction::Story(_)
-                | UiAction::Explore(_)
+                | UiAction::Command("story", _)
+                | UiAction::Command("explore", _)
         ),
     }
 }

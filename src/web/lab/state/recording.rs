@@ -25,8 +25,8 @@ impl LabState {
                 Some(tr!("The recording ends here."))
             }
             // The Story panel is open only if it shows another file, which has errors.
-            UiAction::Story(_) if self.view_options.story.is_some() => None,
-            UiAction::Story(_)
+            UiAction::Command("story", _) if self.view_options.story.is_some() => None,
+            UiAction::Command("story", _)
             | UiAction::Reset
             | UiAction::SetUp(_)
             | UiAction::OpenRequest(_)
