@@ -88,7 +88,7 @@ fn every_protocol_starts_ready_at_every_size_and_records_a_crash_and_a_restart()
             assert_eq!((form.size(), &form.rejected[..]), (Some(*size), &[][..]), "{}", entry.name);
 
             let session = open(&form.write());
-            let has_leaders = session.world().protocol().profile().leadership().has_leader;
+            let has_leaders = session.world().protocol().profile().leadership.has_leader;
             assert!(!has_leaders || session.world().leader().is_some(), "{}", form.write());
         }
 

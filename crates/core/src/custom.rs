@@ -9,6 +9,7 @@ mod answer;
 mod checks;
 mod code;
 mod command;
+mod conventions;
 mod declaration;
 mod disk;
 mod extra_fields;

@@ -13,7 +13,6 @@ pub mod cluster;
 pub mod code;
 pub mod command;
 pub mod consequence;
-mod defaults;
 pub mod deferred;
 pub mod design_choice;
 pub mod dials;

@@ -127,7 +127,7 @@ impl ProtocolEntry {
 
     /// The same entry with those facts of a profile that are needed before its code is here.
     pub const fn with_facts(mut self, profile: &Profile) -> Self {
-        self.picture = profile.picture();
+        self.picture = profile.picture;
         self.has_components = !profile.components.is_empty();
         self
     }
@@ -190,7 +190,7 @@ macro_rules! registry {
                 title: $protocol::PROFILE.title,
                 description: $protocol::PROFILE.description,
                 leads: $protocol::PROFILE.is_led(),
-                picture: $protocol::PROFILE.picture(),
+                picture: $protocol::PROFILE.picture,
                 has_components: !$protocol::PROFILE.components.is_empty(),
                 on: None,
                 lab_size: lab_size::<$protocol>(),

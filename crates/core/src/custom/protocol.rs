@@ -7,7 +7,7 @@ use super::message::Letter;
 use super::node::{Cause, Node};
 use super::telling::STEP;
 use super::view::applied_cells;
-use super::{ANY, RAFT};
+use super::{ANY, RAFT, conventions};
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::domain::{Domain, Numbering};
 use crate::protocol::erased::{
@@ -18,6 +18,7 @@ use crate::protocol::headline::HeadlineFacts;
 use crate::protocol::inspect::{BallotRow, Glyph, LogCell, Vocabulary};
 use crate::protocol::invariant::Invariant;
 use crate::protocol::key_moment::{KeyMoment, LastStep};
+use crate::protocol::leadership::Leadership;
 use crate::protocol::membership::Configuration;
 use crate::protocol::options::{OptionKind, OptionSpec, Settings};
 use crate::protocol::outbox::Effect;
@@ -51,6 +52,10 @@ const ANY_PROFILE: Profile = Profile {
     description: "Any replicated log, running your own code.",
     vocabulary: Raft::PROFILE.vocabulary,
     roles: &[(Glyph::Hexagon, "leader"), (Glyph::Circle, "node")],
+    leadership: conventions::LEADERSHIP,
+    timers: conventions::TIMERS,
+    messages: conventions::MESSAGES,
+    variables: conventions::VARIABLES,
     ..Profile::PLAIN
 };
 
@@ -73,6 +78,11 @@ static RAFT_PROFILE: Profile = Profile {
     description: "Raft, running your own code.",
     roles: Raft::PROFILE.roles,
     phases: Raft::PROFILE.phases,
+    leadership: Leadership {
+        shares_epochs: true,
+        pointers: Raft::PROFILE.leadership.pointers,
+        ..conventions::LEADERSHIP
+    },
     options: &[&CHECK_DISKS],
     extensions: &[&ELECTIONS],
     domains: &[("votedFor", Domain::Node), ("log", Domain::Entries(Numbering::Term))],

@@ -8,7 +8,6 @@ use super::vocabulary::{has_own_words, is_role_alias, unknown_path, unknown_vari
 use super::word::worded;
 use crate::protocol::deferred::Deferred;
 use crate::protocol::domain::Domain;
-use crate::protocol::profile::Profile;
 use crate::protocol::time::Micros;
 use crate::protocol::value::Value;
 use crate::protocol::variables::Variables;
@@ -66,7 +65,7 @@ pub trait Facts {
     }
     /// The variables that have a meaning outside the protocol.
     fn variables(&self) -> &Variables {
-        Profile::PLAIN.variables()
+        &Variables::NONE
     }
     /// A node's variable, or without a node a global, reduced to the part that is wanted, with the index of its first element.
     /// This takes constant time however long the run is. Returns `None` if the whole value has to be read.

@@ -81,9 +81,9 @@ impl<S: Service> Layer<S> {
                 if S::WITHOUT.contains(&rule.id) { without.push(*rule) } else { rules.push(rule) }
             }
             let variables = Variables {
-                contents: [own.variables().contents, lower.variables().contents].concat().leak(),
-                global_contents: own.variables().global_contents,
-                ..*lower.variables()
+                contents: [own.variables.contents, lower.variables.contents].concat().leak(),
+                global_contents: own.variables.global_contents,
+                ..lower.variables
             };
             let profile = Profile {
                 name: own.name,
@@ -102,8 +102,8 @@ impl<S: Service> Layer<S> {
                 domains: [own.domains, lower.domains].concat().leak(),
                 timers: [lower.timers, own.timers].concat().leak(),
                 phases: [own.phases, lower.phases].concat().leak(),
-                variables: Some(variables),
-                picture: own.picture.or(lower.picture),
+                variables,
+                picture: own.picture,
                 words: own.words,
                 dials: own.dials,
                 ..*lower

@@ -2,7 +2,6 @@
 
 use super::NodeStatus;
 use super::cluster::MemberRole;
-use super::defaults;
 use super::design_choice::DesignChoice;
 use super::dials::Dial;
 use super::domain::{Domain, Numbering};
@@ -18,9 +17,6 @@ use super::variables::Variables;
 use super::words::Words;
 
 /// A protocol's profile. `..Profile::PLAIN` fills in what most protocols have in common.
-///
-/// A fact that is `None` is guessed from the names of the protocol's roles, variables and messages.
-/// Read such a field through the method of the same name.
 #[derive(Clone, Copy, Debug)]
 pub struct Profile {
     /// The protocol's name in scenarios and links.
@@ -78,19 +74,19 @@ pub struct Profile {
     /// its run is the same.
     pub later_defaults: &'static [(&'static str, &'static str)],
     /// Who directs the work.
-    pub leadership: Option<Leadership>,
+    pub leadership: Leadership,
     /// False if a node keeps only the latest version of each key, so that a cell's position means nothing.
-    pub has_log: Option<bool>,
-    /// The purposes of its timers. That of a timer that is not listed is guessed from its name.
+    pub has_log: bool,
+    /// The purposes of its timers. A timer that is not listed is an ordinary timeout.
     pub timers: &'static [TimerSpec],
     /// The variables that have a meaning outside the protocol.
-    pub variables: Option<Variables>,
+    pub variables: Variables,
     /// The messages that have a meaning in the picture.
-    pub messages: Option<Messages>,
+    pub messages: Messages,
     /// The phases of its messages. A kind of message that is not listed is a phase of its own.
     pub phases: &'static [MessagePhase],
     /// The picture in its lab.
-    pub picture: Option<Picture>,
+    pub picture: Picture,
     /// Its own wording of the sentences and labels that every lab has.
     pub words: Words,
     /// What its lab is about, if that is more than writes and crashes. It gets a button in the bar.
@@ -149,53 +145,34 @@ impl Profile {
         runs_with: &[],
         needs: &[],
         later_defaults: &[],
-        leadership: None,
-        has_log: None,
+        leadership: Leadership { direction: Direction::Unknown, ..Leadership::LEADERLESS },
+        has_log: true,
         timers: &[],
-        variables: None,
-        messages: None,
+        variables: Variables::NONE,
+        messages: Messages::NONE,
         phases: &[],
-        picture: None,
-        words: defaults::WORDS,
+        picture: Picture::Ring,
+        words: Words::USUAL,
         main_action: None,
         dials: &[],
         main_invariant: None,
     };
 }
 
-/// The facts that a protocol may leave undeclared.
 impl Profile {
-    /// Who directs the work.
-    pub fn leadership(&self) -> Leadership {
-        self.leadership.unwrap_or_else(|| defaults::leadership(self))
-    }
-
-    const fn direction(&self) -> Direction {
-        match &self.leadership {
-            Some(leadership) => leadership.direction,
-            None => defaults::direction(self),
-        }
-    }
-
     /// True if it is known that some nodes direct the others.
     pub const fn is_led(&self) -> bool {
-        matches!(self.direction(), Direction::Led)
+        matches!(self.leadership.direction, Direction::Led)
     }
 
     /// True if it is known that all nodes are alike.
     pub const fn is_leaderless(&self) -> bool {
-        matches!(self.direction(), Direction::Leaderless)
+        matches!(self.leadership.direction, Direction::Leaderless)
     }
 
     /// True if a node with this status has won an election, even if it does not lead yet.
     pub(crate) fn is_elected(&self, status: NodeStatus) -> bool {
-        let elected = self.leadership.as_ref().map_or(defaults::ELECTED_ROLE, |it| it.elected_role);
-        status.leads || elected == Some(status.role)
-    }
-
-    /// False if a node keeps only the latest version of each key.
-    pub fn has_log(&self) -> bool {
-        self.has_log.unwrap_or_else(|| defaults::has_log(self))
+        status.leads || self.leadership.elected_role == Some(status.role)
     }
 
     /// True if an entry is identified by its zxid, so that two entries never compete for an index.
@@ -206,25 +183,7 @@ impl Profile {
     /// The purpose of the timer with this name.
     pub fn timer(&self, name: &'static str) -> TimerSpec {
         let declared = self.timers.iter().find(|timer| timer.name == name);
-        declared.copied().unwrap_or_else(|| defaults::timer(name))
-    }
-
-    /// The variables that have a meaning outside the protocol.
-    pub fn variables(&self) -> &Variables {
-        self.variables.as_ref().unwrap_or(&defaults::VARIABLES)
-    }
-
-    /// The messages that have a meaning in the picture.
-    pub fn messages(&self) -> &Messages {
-        self.messages.as_ref().unwrap_or(&defaults::MESSAGES)
-    }
-
-    /// The picture in its lab.
-    pub const fn picture(&self) -> Picture {
-        match self.picture {
-            Some(picture) => picture,
-            None => defaults::picture(self),
-        }
+        declared.copied().unwrap_or(TimerSpec::timeout(name))
     }
 }
 

@@ -127,7 +127,7 @@ impl QuorumSizes {
             election,
             commit,
             voters,
-            shares_epochs: profile.leadership().shares_epochs,
+            shares_epochs: profile.leadership.shares_epochs,
             are_read_and_write,
         }
     }

@@ -1,6 +1,5 @@
 //! A protocol's own wording of sentences and labels that every lab has.
 
-use super::defaults;
 use crate::translation::{fill, msg};
 
 /// English texts, which are translated when they are shown. A text must have the placeholders of
@@ -41,8 +40,8 @@ pub struct Words {
     pub failover: &'static str,
     /// The label of entries that a node has cut off its log.
     pub truncated: &'static str,
-    /// The leader after a verb, as on the Crash button. If it is `None`, the leader's role decides.
-    pub leader_as_object: Option<&'static str>,
+    /// The leader after a verb, as on the Crash button.
+    pub leader_as_object: &'static str,
     /// Where a client sends a request if the user names no node.
     pub default_server: &'static str,
     /// The sentence that excuses a stale read, if only some reads may be stale.
@@ -69,14 +68,15 @@ impl Words {
         no_successor: msg!("No other node became the leader before then."),
         failover: msg!("{leader} becomes the new leader after "),
         truncated: msg!("truncated"),
-        leader_as_object: Some(msg!("leader {name}")),
+        leader_as_object: msg!("leader {name}"),
         default_server: msg!("the leader"),
         stale_reads: None,
     };
 
     /// A leader that has this role and this name, as the object of a verb: "leader A".
     pub fn name_leader(&self, role: &str, name: &str) -> String {
-        let text = self.leader_as_object.unwrap_or_else(|| defaults::leader_as_object(role));
+        // A learner's node chooses the name of its role.
+        let text = if role == "primary" { msg!("primary {name}") } else { self.leader_as_object };
         fill(text, &[&name])
     }
 }

@@ -136,7 +136,7 @@ fn pending_writes(world: &World) -> Vec<(ClientId, String)> {
     let cells = Vec::from_iter(world.cluster().nodes().flat_map(|node| log(world, node)));
     let is_settled =
         |cell: &LogCell| world.decided().iter().any(|decided| decided.index == cell.index);
-    let has_leaders = world.protocol().profile().leadership().has_leader;
+    let has_leaders = world.protocol().profile().leadership.has_leader;
 
     let mut pending = Vec::new();
     for (id, client) in world.clients().iter() {

@@ -331,7 +331,7 @@ fn labs() -> Vec<String> {
             catalog::find_protocol(protocol.profile().name).unwrap().lab_size()
         );
         all.push(cluster.clone());
-        if protocol.profile().leadership().has_leader
+        if protocol.profile().leadership.has_leader
             && open_inline(&cluster).world().coordinators().is_empty()
         {
             all.push(format!("{cluster}; run 1s; request x=1"));

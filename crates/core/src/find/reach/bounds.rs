@@ -123,7 +123,7 @@ impl Bounds {
 /// The size of the larger of the election quorum and the commit quorum.
 pub fn quorum(world: &World) -> u8 {
     let nodes = || world.cluster().nodes();
-    let proposals = world.protocol().profile().variables().proposals;
+    let proposals = world.protocol().profile().variables.proposals;
     let is_acceptor =
         |node| proposals.is_some_and(|it| world.variable(node, it.promised).is_some());
     let acceptors = nodes().filter(|node| is_acceptor(*node)).count();

@@ -98,7 +98,7 @@ impl Needs<'_> {
         if !is_word || value == "none" || sources(&start, condition) != [Source::History] {
             return None;
         }
-        let accepted = start.protocol().profile().variables().proposals?.accepted;
+        let accepted = start.protocol().profile().variables.proposals?.accepted;
         let ending = format!(":{value}");
         let nodes = start.cluster().nodes();
         let test = move |world: &World| {

@@ -39,7 +39,7 @@ pub(super) const PROFILE: Profile = Profile {
     ],
     needs: &["reads", "no-op"],
     later_defaults: &[("config-on", "apply"), ("strict-reconfig-check", "on")],
-    picture: Some(Picture::Store),
+    picture: Picture::Store,
     timers: &[
         TimerSpec::timeout("request"),
         TimerSpec::timeout("expiry").labeled(msg!("Check for expiry")),
@@ -52,7 +52,7 @@ pub(super) const PROFILE: Profile = Profile {
         TimerSpec::timeout("stop").labeled(msg!("Shut down")),
         TimerSpec::timeout("resume").labeled(msg!("Resume watch")),
     ],
-    variables: Some(VARIABLES),
+    variables: VARIABLES,
     phases: PHASES,
     words: WORDS,
     ..Profile::PLAIN

@@ -43,7 +43,7 @@ pub(super) const PROFILE: Profile = Profile {
     needs: &["mode", "election", "reads", "client-network"],
     later_defaults: &[("renew-session", "on")],
     logs_results: true,
-    picture: Some(Picture::Recipes),
+    picture: Picture::Recipes,
     timers: &[
         TimerSpec::timeout("expiry").labeled(msg!("Check for expiry")),
         TimerSpec::new("ping", TimerKind::KeepAlive).labeled(msg!("Send ping")),
@@ -52,7 +52,7 @@ pub(super) const PROFILE: Profile = Profile {
         TimerSpec::timeout("recipe").labeled(msg!("Restart recipe")),
         TimerSpec::timeout("work").labeled(msg!("Finish work")),
     ],
-    variables: Some(VARIABLES),
+    variables: VARIABLES,
     phases: PHASES,
     words: WORDS,
     ..Profile::PLAIN

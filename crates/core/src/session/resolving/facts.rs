@@ -194,7 +194,7 @@ impl<T: Observed> Facts for T {
 
     /// The indexes of a log stay as they are when a snapshot takes the place of its beginning.
     fn first_index(&self, node: usize, name: &str) -> u64 {
-        let compacted = self.world().protocol().profile().variables().compacted;
+        let compacted = self.world().protocol().profile().variables.compacted;
         let covered = compacted.filter(|(log, _)| *log == name);
         match covered.and_then(|(_, last)| self.variable(node, last)) {
             Some(Value::Number(covered)) => covered.unsigned_abs() + 1,
@@ -203,7 +203,7 @@ impl<T: Observed> Facts for T {
     }
 
     fn variables(&self) -> &Variables {
-        self.world().protocol().profile().variables()
+        self.world().protocol().profile().variables
     }
 
     fn variable_names(&self) -> Vec<String> {
@@ -275,7 +275,7 @@ impl<T: Observed> Facts for T {
                 }
                 Domain::Word(roles)
             }
-            "leader" if protocol.profile().leadership().has_leader => Domain::Node,
+            "leader" if protocol.profile().leadership.has_leader => Domain::Node,
             "leader" => Domain::Word(Vec::new()),
             "violated" => Domain::Word(invariants()),
             "broken" => Domain::Words(invariants()),

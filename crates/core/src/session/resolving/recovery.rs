@@ -103,7 +103,7 @@ fn first_lost(
     let whole_log = Action::Disk(DiskAction::Corrupt { node, from: first });
     world.check(&whole_log).map_err(Diagnostic::impossible)?;
     let name = world.cluster().name(node);
-    let logs = world.protocol().profile().variables().logs;
+    let logs = world.protocol().profile().variables.logs;
     let own = logs.iter().copied().find(|it| world.variable(node, it).is_some()).unwrap_or(LOG);
     let log = world.variable(node, own).filter(|_| [own, LOG].contains(&&*variable.text));
     let Some(log @ Value::List(entries)) = &log else {

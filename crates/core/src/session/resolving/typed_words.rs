@@ -141,7 +141,7 @@ impl<'a> Dictionary<'a> {
 
     /// True if the protocol declares that it has no leader, so that waiting for one would not help.
     fn never_has_leader(&self) -> bool {
-        self.protocol.profile().leadership.is_some_and(|it| !it.has_leader)
+        !self.protocol.profile().leadership.has_leader
     }
 
     fn name_of(

@@ -92,7 +92,7 @@ pub struct Omitted {
 /// Removes the replies that are still in flight from a leader's count. A leader forgets who has replied once it has a
 /// quorum, so from then on its protocol counts the other nodes' disks.
 fn received(mut count: Count, world: &World, nodes: &[NodeScene], needed: QuorumSize) -> Count {
-    let messages = world.protocol().profile().messages();
+    let messages = world.protocol().profile().messages;
     let kinds = match count.kind {
         CountKind::Votes | CountKind::Promises => messages.electing,
         _ if count.entry.is_some() && count.unheard.is_empty() => messages.acknowledging,
@@ -174,7 +174,7 @@ impl Extras {
         let timer_kinds = timers.map(|timer| world.timer_kind(timer)).collect();
 
         let profile = world.protocol().profile();
-        let recent_log = profile.leadership().recent_log;
+        let recent_log = profile.leadership.recent_log;
         Extras {
             has_zxids: profile.has_zxids(),
             recent_log: recent_log.and_then(|it| Some((it.name, (it.length)(world.settings())?))),

@@ -98,12 +98,7 @@ impl Session {
     pub fn subject_parts(&self) -> Vec<Part> {
         let has_kubernetes = self.world().cluster().client(ClientId::KUBECTL).is_some();
         let profile = self.world().protocol().profile();
-        subject_parts(
-            profile.picture(),
-            profile.leadership(),
-            has_kubernetes,
-            profile.is_administered,
-        )
+        subject_parts(profile.picture, profile.leadership, has_kubernetes, profile.is_administered)
     }
 
     /// Fails for a `picture` line with a part that this cluster cannot have.

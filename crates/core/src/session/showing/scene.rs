@@ -462,7 +462,7 @@ pub(in crate::session) fn scene_with(
         world.cluster().nodes().map(|node| node_scene(world, node, &window)).collect();
     let consequences = Consequences::of(world, &news);
     let profile = world.protocol().profile();
-    let leadership = profile.leadership();
+    let leadership = profile.leadership;
     let extras =
         Extras::of(world, &nodes, quorum_size(&leadership, &consequences.rules_off), window);
     let older_ballots = older_ballots::of(world, &nodes, &ballots, lower_ballots);
@@ -489,10 +489,10 @@ pub(in crate::session) fn scene_with(
         roles: profile.roles,
         workload: profile.workload,
         leadership,
-        has_log: profile.has_log(),
-        message_kinds: *profile.messages(),
+        has_log: profile.has_log,
+        message_kinds: *profile.messages,
         words: &profile.words,
-        picture: profile.picture(),
+        picture: profile.picture,
         quorums: world.cluster().quorums(),
         step: world.steps(),
         now: world.now(),
@@ -566,7 +566,7 @@ fn node_scene(world: &World, node: NodeId, window: &Window) -> NodeScene {
         program: world.cluster().program(node),
         up: host.process.is_some(),
         paused: host.paused,
-        has_log: world.protocol().profile().has_log(),
+        has_log: world.protocol().profile().has_log,
         synced: host.disk.is_synced(),
         fsync: host.disk.syncing.as_ref().map(|sync| (sync.began, sync.due)),
         clock: host.clock,

@@ -43,7 +43,7 @@ pub(in crate::session) fn of(world: &World) -> Window {
 
 /// The indexes that any leader will send next.
 fn next_indexes(world: &World) -> Vec<u64> {
-    let Some(pointers) = world.protocol().profile().leadership().pointers else {
+    let Some(pointers) = world.protocol().profile().leadership.pointers else {
         return Vec::new();
     };
 

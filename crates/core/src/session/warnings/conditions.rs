@@ -277,7 +277,7 @@ impl Linter<'_> {
             *role == word
                 || ROLE_ALIASES.iter().any(|it| *it == (role, word) || *it == (word, role))
         };
-        self.profile.leadership().other_roles.iter().any(is_meant)
+        self.profile.leadership.other_roles.iter().any(is_meant)
     }
 
     /// Checks that some node has all variables that a count compares.

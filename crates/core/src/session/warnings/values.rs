@@ -126,7 +126,7 @@ impl Linter<'_> {
             (Numbering::Term | Numbering::Ballot, None) => is_count(text),
             (Numbering::Zxid, Some((epoch, counter))) => is_count(epoch) && is_count(counter),
             (Numbering::Ballot, Some((round, node))) => {
-                let number = self.profile.variables().proposals.and_then(|it| it.number);
+                let number = self.profile.variables.proposals.and_then(|it| it.number);
                 let proposes = number.is_none_or(|number| self.may_have(node, number));
                 require(proposes, || {
                     format!("{node} is not a proposer, so no ballot has its name")

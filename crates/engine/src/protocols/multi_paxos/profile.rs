@@ -9,7 +9,7 @@ use crate::protocol::headline::CountKind;
 use crate::protocol::inspect::{Glyph, Vocabulary};
 use crate::protocol::leadership::Leadership;
 use crate::protocol::phases::MessagePhase;
-use crate::protocol::profile::{Messages, Picture, Profile, Transport};
+use crate::protocol::profile::{Messages, Profile, Transport};
 use crate::protocol::quorum_sizes::QUORUM_OPTIONS;
 use crate::protocol::timers::TimerSpec;
 use crate::protocol::variables::{Contents, Variables};
@@ -43,22 +43,16 @@ pub(super) const PROFILE: Profile = Profile {
         ("promises", Domain::Nodes),
     ],
     stances: DESIGN_CHOICES,
-    has_log: Some(true),
-    picture: Some(Picture::Ring),
-    leadership: Some(Leadership { other_roles: &["follower", "candidate"], ..Leadership::LEADER }),
+    leadership: Leadership { other_roles: &["follower", "candidate"], ..Leadership::LEADER },
     timers: &[TimerSpec::ELECTION, TimerSpec::HEARTBEAT],
-    variables: Some(Variables {
+    variables: Variables {
         logs: &["log"],
         always_set: &["log"],
         numbered: &["log", "ballot", "promised"],
         contents: &[("nextSlot", Contents::Number)],
         ..Variables::NONE
-    }),
-    messages: Some(Messages {
-        electing: &["Promise"],
-        acknowledging: &["Accepted"],
-        ..Messages::NONE
-    }),
+    },
+    messages: Messages { electing: &["Promise"], acknowledging: &["Accepted"], ..Messages::NONE },
     phases: PHASES,
     words: Words::USUAL,
     dials: &[Dial::DELAY, Dial::LOSS, Dial::ELECTION_TIMEOUT],

@@ -46,15 +46,14 @@ pub(super) const PROFILE: Profile = Profile {
         ("accepts", Domain::Nodes),
     ],
     stances: DESIGN_CHOICES,
-    has_log: Some(true),
-    picture: Some(Picture::Ballots),
-    leadership: Some(Leadership::FIXED_ROLES),
+    picture: Picture::Ballots,
+    leadership: Leadership::FIXED_ROLES,
     timers: &[TimerSpec {
         option: Some(RETRY_AFTER.name),
         backoff_option: Some(BACKOFF.name),
         ..TimerSpec::timeout("retry")
     }],
-    variables: Some(Variables {
+    variables: Variables {
         numbered: &["n", "promised", "accepted", "reported"],
         proposals: Some(ProposalVariables {
             number: Some("n"),
@@ -71,12 +70,8 @@ pub(super) const PROFILE: Profile = Profile {
             ("accepts", Contents::Anything),
         ],
         ..Variables::NONE
-    }),
-    messages: Some(Messages {
-        electing: &["Promise"],
-        acknowledging: &["Accepted"],
-        ..Messages::NONE
-    }),
+    },
+    messages: Messages { electing: &["Promise"], acknowledging: &["Accepted"], ..Messages::NONE },
     phases: PHASES,
     words: Words::USUAL,
     dials: &[Dial::DELAY, Dial::LOSS, BACKOFF_DIAL],

@@ -8,10 +8,9 @@ use crate::protocol::headline::CountKind;
 use crate::protocol::inspect::{Glyph, Vocabulary};
 use crate::protocol::leadership::Leadership;
 use crate::protocol::phases::MessagePhase;
-use crate::protocol::profile::{MainAction, Messages, Picture, Profile};
+use crate::protocol::profile::{MainAction, Picture, Profile};
 use crate::protocol::refusals::Refusals;
 use crate::protocol::timers::TimerSpec;
-use crate::protocol::variables::Variables;
 use crate::protocol::words::Words;
 use crate::translation::msg;
 
@@ -32,15 +31,12 @@ pub(super) const PROFILE: Profile = Profile {
     options: &[&VIEW_CHANGE_TIMEOUT, &CHECKPOINT_INTERVAL, &STATUS_INTERVAL],
     stances: DESIGN_CHOICES,
     runs_with: &[("client-network", "on"), ("client-retry", "200ms")],
-    has_log: Some(true),
-    picture: Some(Picture::Certificates),
-    leadership: Some(Leadership { other_roles: &["backup", "changing"], ..Leadership::LEADER }),
+    picture: Picture::Certificates,
+    leadership: Leadership { other_roles: &["backup", "changing"], ..Leadership::LEADER },
     timers: &[
         TimerSpec::timeout("view-change"),
         TimerSpec::timeout("status").labeled(msg!("Send status")),
     ],
-    variables: Some(Variables::NONE),
-    messages: Some(Messages::NONE),
     phases: PHASES,
     words: WORDS,
     main_action: Some(MainAction::Lie),
@@ -93,7 +89,7 @@ const WORDS: Words = Words {
     both_led: msg!("{old} and {new} both acted as the primary for {time}."),
     no_successor: msg!("No other node became the primary before then."),
     failover: msg!("{primary} becomes the new primary after "),
-    leader_as_object: Some(msg!("primary {name}")),
+    leader_as_object: msg!("primary {name}"),
     default_server: msg!("the primary"),
     ..Words::USUAL
 };

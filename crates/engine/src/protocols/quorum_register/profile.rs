@@ -8,7 +8,7 @@ use crate::protocol::headline::CountKind;
 use crate::protocol::inspect::{Glyph, Vocabulary};
 use crate::protocol::leadership::Leadership;
 use crate::protocol::phases::MessagePhase;
-use crate::protocol::profile::{MainAction, Messages, Picture, Profile};
+use crate::protocol::profile::{MainAction, Profile};
 use crate::protocol::quorum_sizes::{READ_QUORUM, WRITE_QUORUM};
 use crate::protocol::refusals::Refusals;
 use crate::protocol::timers::TimerSpec;
@@ -35,16 +35,14 @@ pub(super) const PROFILE: Profile = Profile {
     rules: RULES,
     options: &[&READ_QUORUM, &WRITE_QUORUM, &RESEND_AFTER],
     stances: DESIGN_CHOICES,
-    has_log: Some(false),
-    picture: Some(Picture::Ring),
-    leadership: Some(Leadership::LEADERLESS),
+    has_log: false,
+    leadership: Leadership::LEADERLESS,
     timers: &[TimerSpec::timeout("resend").labeled(msg!("Resend now"))],
-    variables: Some(Variables {
+    variables: Variables {
         numbered: &["timestamp"],
         contents: &[("stored", Contents::ValuesByKey)],
         ..Variables::NONE
-    }),
-    messages: Some(Messages::NONE),
+    },
     phases: PHASES,
     words: Words::USUAL,
     main_action: Some(MainAction::Read),

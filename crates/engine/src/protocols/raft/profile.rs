@@ -9,7 +9,7 @@ use crate::protocol::headline::CountKind;
 use crate::protocol::inspect::{Glyph, Vocabulary};
 use crate::protocol::leadership::{Leadership, Pointers, Votes};
 use crate::protocol::phases::MessagePhase;
-use crate::protocol::profile::{Messages, Picture, Profile, Transport};
+use crate::protocol::profile::{Messages, Profile, Transport};
 use crate::protocol::timers::{TimerKind, TimerSpec};
 use crate::protocol::variables::{Contents, Variables};
 use crate::protocol::words::Words;
@@ -49,16 +49,14 @@ pub(super) const PROFILE: Profile = Profile {
         ("matchIndex", Domain::ByNode),
     ],
     stances: DESIGN_CHOICES,
-    has_log: Some(true),
-    picture: Some(Picture::Ring),
-    leadership: Some(Leadership {
+    leadership: Leadership {
         other_roles: &["follower", "candidate"],
         shares_epochs: true,
         votes: Some(Votes { variable: "votedFor", candidate: "candidate" }),
         pointers: Some(Pointers::new("matchIndex", "nextIndex")),
         majority_rule: Some(MAJORITY.id),
         ..Leadership::LEADER
-    }),
+    },
     timers: &[
         TimerSpec::ELECTION,
         TimerSpec::HEARTBEAT,
@@ -69,7 +67,7 @@ pub(super) const PROFILE: Profile = Profile {
         TimerSpec::timeout("snapshot"),
         TimerSpec::timeout("retire").labeled(msg!("Step down")),
     ],
-    variables: Some(Variables {
+    variables: Variables {
         logs: &["log"],
         compacted: Some(("log", "snapshotIndex")),
         always_set: &["log", "currentTerm"],
@@ -77,8 +75,8 @@ pub(super) const PROFILE: Profile = Profile {
         given_volatile: &["role", "commitIndex"],
         contents: &[("electionTimeout", Contents::Duration)],
         ..Variables::NONE
-    }),
-    messages: Some(Messages { electing: &["RequestVoteReply"], ..Messages::NONE }),
+    },
+    messages: Messages { electing: &["RequestVoteReply"], ..Messages::NONE },
     phases: PHASES,
     words: Words::USUAL,
     dials: &[Dial::DELAY, Dial::LOSS, Dial::ELECTION_TIMEOUT],

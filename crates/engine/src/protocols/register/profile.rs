@@ -6,7 +6,7 @@ use crate::protocol::domain::Domain;
 use crate::protocol::inspect::{Glyph, Vocabulary};
 use crate::protocol::leadership::Leadership;
 use crate::protocol::phases::MessagePhase;
-use crate::protocol::profile::{Guarantee, MainAction, Messages, Picture, Profile, Transport};
+use crate::protocol::profile::{Guarantee, MainAction, Profile, Transport};
 use crate::protocol::variables::{Contents, Variables};
 use crate::protocol::words::Words;
 use crate::translation::msg;
@@ -29,14 +29,9 @@ pub(super) const PROFILE: Profile = Profile {
     rules: RULES,
     options: &[],
     stances: DESIGN_CHOICES,
-    has_log: Some(false),
-    picture: Some(Picture::Ring),
-    leadership: Some(Leadership::LEADERLESS),
-    variables: Some(Variables {
-        contents: &[("register", Contents::CommandsByKey)],
-        ..Variables::NONE
-    }),
-    messages: Some(Messages::NONE),
+    has_log: false,
+    leadership: Leadership::LEADERLESS,
+    variables: Variables { contents: &[("register", Contents::CommandsByKey)], ..Variables::NONE },
     phases: PHASES,
     words: Words::USUAL,
     main_action: Some(MainAction::Read),

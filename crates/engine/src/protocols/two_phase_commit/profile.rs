@@ -9,7 +9,7 @@ use crate::protocol::headline::CountKind;
 use crate::protocol::inspect::{Glyph, Vocabulary};
 use crate::protocol::leadership::Leadership;
 use crate::protocol::phases::MessagePhase;
-use crate::protocol::profile::{Guarantee, Messages, Picture, Profile, Workload};
+use crate::protocol::profile::{Guarantee, Picture, Profile, Workload};
 use crate::protocol::refusals::Refusals;
 use crate::protocol::timers::TimerSpec;
 use crate::protocol::transaction::PRESUMED_ABORT;
@@ -37,9 +37,8 @@ pub(super) const PROFILE: Profile = Profile {
     options: &[&COOPERATIVE, &VOTE_TIMEOUT, &DECISION_TIMEOUT, &IDLE_TIMEOUT],
     extensions: &[&PRESUMED_ABORT],
     stances: DESIGN_CHOICES,
-    has_log: Some(true),
-    picture: Some(Picture::Transaction),
-    leadership: Some(Leadership::FIXED_ROLES),
+    picture: Picture::Transaction,
+    leadership: Leadership::FIXED_ROLES,
     timers: &[
         TimerSpec::timeout("vote"),
         TimerSpec::timeout("resend").labeled(msg!("Resend now")),
@@ -47,8 +46,7 @@ pub(super) const PROFILE: Profile = Profile {
         TimerSpec::timeout("idle"),
         TimerSpec::timeout("recovery").labeled(msg!("Recover now")),
     ],
-    variables: Some(Variables { given_at_crash: &["records"], ..Variables::NONE }),
-    messages: Some(Messages::NONE),
+    variables: Variables { given_at_crash: &["records"], ..Variables::NONE },
     phases: PHASES,
     words: Words::USUAL,
     ..Profile::PLAIN

@@ -74,8 +74,7 @@ pub(super) const PROFILE: Profile = Profile {
     ],
     extensions: raft::options::EXTENSIONS,
     stances: DESIGN_CHOICES,
-    has_log: Some(true),
-    picture: Some(Picture::ReplicatedTransaction),
+    picture: Picture::ReplicatedTransaction,
     timers: &[
         TimerSpec::ELECTION,
         TimerSpec::HEARTBEAT,

@@ -9,7 +9,7 @@ use crate::protocol::headline::CountKind;
 use crate::protocol::inspect::{Glyph, Vocabulary};
 use crate::protocol::leadership::{Leadership, RecentLog};
 use crate::protocol::phases::MessagePhase;
-use crate::protocol::profile::{Guarantee, Messages, Picture, Profile, Transport};
+use crate::protocol::profile::{Guarantee, Messages, Profile, Transport};
 use crate::protocol::timers::{TimerKind, TimerSpec};
 use crate::protocol::variables::Variables;
 use crate::protocol::words::Words;
@@ -48,9 +48,7 @@ pub(super) const PROFILE: Profile = Profile {
         ("ackLeaders", Domain::Nodes),
     ],
     stances: DESIGN_CHOICES,
-    has_log: Some(true),
-    picture: Some(Picture::Ring),
-    leadership: Some(Leadership {
+    leadership: Leadership {
         // An elected server leads only once it has synchronized a quorum.
         elected_role: Some("leading"),
         other_roles: &["following", "looking"],
@@ -59,7 +57,7 @@ pub(super) const PROFILE: Profile = Profile {
             length: |settings| is_zookeeper(settings).then(|| settings.count(&COMMITTED_LOG)),
         }),
         ..Leadership::LEADER
-    }),
+    },
     timers: &[
         TimerSpec::new("election", TimerKind::Election),
         TimerSpec::HEARTBEAT,
@@ -71,18 +69,18 @@ pub(super) const PROFILE: Profile = Profile {
         },
         TimerSpec::timeout("finalize").labeled(msg!("Finalize election")),
     ],
-    variables: Some(Variables {
+    variables: Variables {
         logs: &["history"],
         always_set: &["history", "acceptedEpoch", "currentEpoch"],
         numbered: &["history"],
         ..Variables::NONE
-    }),
-    messages: Some(Messages {
+    },
+    messages: Messages {
         acknowledging: &["ACK"],
         synchronizing: &["DIFF", "TRUNC", "SNAP"],
         progress_field: Some("lastZxid"),
         ..Messages::NONE
-    }),
+    },
     phases: PHASES,
     // SNAP and NEWLEADER remove transactions too, and "truncated" would suggest TRUNC.
     words: Words { truncated: msg!("discarded"), ..Words::USUAL },

@@ -357,7 +357,7 @@ impl RecoveryRun<'_, '_> {
             self.act(Action::Crash(*other));
         }
         // A node that knows the value already learns nothing from later messages, unless it forgets.
-        let learned = self.world().protocol().profile().variables().proposals?.learned;
+        let learned = self.world().protocol().profile().variables.proposals?.learned;
         for node in self.nodes() {
             if self.world().variable(node, learned).is_some_and(|value| value != Value::None) {
                 self.act(Action::Crash(node));

@@ -44,7 +44,7 @@ impl World {
         let writes = self.protocol.given_writes(given, self.cluster());
         self.observer.consequences.reads.give(&writes);
 
-        let variables = self.protocol.profile().variables();
+        let variables = self.protocol.profile().variables;
         let has_any = |node, names: &[&str]| names.iter().any(|it| given.stated.has(node, it));
         let is_crash = self.cluster().nodes().any(|node| has_any(node, variables.given_at_crash));
         let is_affected = |node: &NodeId| is_crash || has_any(*node, variables.given_volatile);

@@ -28,7 +28,7 @@ const SECOND: Micros = Micros::from_millis(1_000);
 pub(super) fn first_stop(setup: &str) -> Result<Stop, String> {
     let session = played(setup)?;
     let world = session.world();
-    if !world.protocol().profile().leadership().has_leader || world.leader().is_some() {
+    if !world.protocol().profile().leadership.has_leader || world.leader().is_some() {
         return Ok(Stop { caption: tr!("All nodes are running.").into(), ..Stop::default() });
     }
 

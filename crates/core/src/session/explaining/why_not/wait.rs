@@ -322,7 +322,7 @@ pub(super) fn client_at(world: &World, node: NodeId) -> Option<ClientId> {
 }
 
 pub(super) fn has_leaders(world: &World) -> bool {
-    world.protocol().profile().leadership().has_leader
+    world.protocol().profile().leadership.has_leader
 }
 
 pub(super) fn lacks_leader(world: &World) -> bool {
