@@ -5,7 +5,9 @@
 //! To run a scenario, start with [`session::runner`]. To step through a run, use [`session::Session`]. [`scenario`] defines the
 //! language that both accept, [`render`] draws the result, and [`protocol`] is what a new protocol implements.
 //!
-//! `docs/architecture.md` in the repository describes the layout and the design.
+//! **The three examples below are the API:** the items, methods and fields that they use stay compatible. Everything else is
+//! internal and may change in any release, including the contents of [`protocol`] and the crates `quorarium-core` and
+//! `quorarium-engine`. `docs/architecture.md` in the repository describes those.
 //!
 //! ## Check a scenario
 //!
@@ -70,12 +72,60 @@
 #![forbid(unsafe_code)]
 
 #[cfg(any(feature = "early-pictures", not(feature = "generator")))]
+#[doc(hidden)]
 pub mod web;
 
 #[cfg(test)]
 #[path = "../tests/support/sweep.rs"]
 mod sweep;
 
-pub use quorarium_core::*;
-
+#[doc(hidden)]
 pub mod class_list;
+
+pub use quorarium_engine::protocol;
+
+/// Runs scenarios, and steps through a run.
+pub mod session {
+    pub use quorarium_core::session::Session;
+
+    /// Opens a scenario as a session.
+    pub mod open {
+        pub use quorarium_core::session::opening::open::{OpenedScenario, open_scenario};
+    }
+
+    /// Runs a whole scenario, and checks its expectations.
+    pub mod runner {
+        pub use quorarium_core::session::reporting::runner::{Outcome, run_scenario};
+    }
+}
+
+/// The scenario language.
+pub mod scenario {
+    /// Reads statements.
+    pub mod parse {
+        pub use quorarium_core::scenario::parse::parse_statement;
+    }
+
+    /// The errors of statements and scenarios.
+    pub mod diagnostic {
+        pub use quorarium_core::scenario::diagnostic::Diagnostic;
+    }
+}
+
+/// The built-in scenarios.
+pub mod presets {
+    pub use quorarium_core::presets::{Preset, named};
+}
+
+/// Draws a run.
+pub mod render {
+    /// Draws one step as SVG.
+    pub mod still {
+        pub use quorarium_core::render::stills::still::picture;
+    }
+
+    /// The styles of a picture that has no page around it.
+    pub mod stylesheet {
+        pub use quorarium_core::render::markup::stylesheet::{Theme, stylesheet};
+    }
+}

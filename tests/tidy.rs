@@ -5,7 +5,7 @@ mod names;
 mod source;
 mod styles;
 
-use quorarium::protocols::all_protocols;
+use quorarium_engine::protocols::all_protocols;
 use source::{Source, sources};
 use std::collections::BTreeSet;
 use std::path::Path;

@@ -4,7 +4,7 @@
 #[path = "support/json_digests.rs"]
 mod json_digests;
 
-use quorarium::protocol::time::Micros;
+use quorarium_engine::protocol::time::Micros;
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 
 wasm_bindgen_test_configure!(run_in_browser);
@@ -35,7 +35,7 @@ fn a_panic_becomes_a_banner_with_a_report() {
     assert!(lines.contains(&"# index out of bounds (node.rs:7)"), "{report}");
     assert!(lines.contains(&"step 12") && lines.contains(&"# then: crash A"), "{report}");
     assert!(
-        quorarium::scenario::parse::parse(&report).is_ok(),
+        quorarium_core::scenario::parse::parse(&report).is_ok(),
         "the report is a scenario: {report}"
     );
 

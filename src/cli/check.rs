@@ -5,7 +5,7 @@ use super::lessons::check::{Options, check_lessons};
 use super::lessons::files::Lessons;
 use super::output::{is_closed, say};
 use super::{Failure, exit_code, figures, folder, history, languages};
-use quorarium_core::catalog::is_custom;
+use quorarium_core::catalog::custom::is_custom;
 use quorarium_core::lesson::check::exercises::Tested;
 use quorarium_core::lesson::collection::{is_course_file, lesson_stem};
 use quorarium_core::scenario::parse::{is_history, parse};

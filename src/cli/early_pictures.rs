@@ -10,13 +10,14 @@ mod stage;
 
 use super::Failure;
 use super::first_screens::compiled_lesson;
-use quorarium::web::lab::state::{LabState, SEED};
+use quorarium::web::lab::state::LabState;
 use quorarium_core::catalog::entries;
 use quorarium_core::lesson::course::lessons;
 use quorarium_core::link::ready::READY_LABS;
 use quorarium_core::live::style_sheets;
-use quorarium_core::protocols::ProtocolEntry;
-use quorarium_core::session::open::open_scenario;
+use quorarium_core::session::editing::reader::SEED;
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_engine::protocols::ProtocolEntry;
 use serde_json::{Map, Value, json};
 use stage::Grid;
 use std::path::Path;

@@ -8,15 +8,16 @@ use super::strict::Strict;
 use super::{Failure, run};
 use quorarium_core::find::reach::left_out::LeftOut;
 use quorarium_core::find::reach::search_lines;
-use quorarium_core::protocol::profile::Workload;
-use quorarium_core::protocol::theory::Theory;
-use quorarium_core::protocol::value::grouped;
-use quorarium_core::protocols::theory;
-use quorarium_core::session::{Session, swarm_export};
-use quorarium_core::sim::explore::{Bounds, End, Job, Limits, Question, Search, Threads, Watch};
-use quorarium_core::sim::swarm::Failure as SearchFailure;
-use quorarium_core::sim::world::World;
-use quorarium_core::wording::plural;
+use quorarium_core::session::Session;
+use quorarium_core::session::exporting::swarm_export;
+use quorarium_engine::protocol::profile::Workload;
+use quorarium_engine::protocol::theory::Theory;
+use quorarium_engine::protocol::value::grouped;
+use quorarium_engine::protocols::theory;
+use quorarium_engine::sim::explore::{Bounds, End, Job, Limits, Question, Search, Threads, Watch};
+use quorarium_engine::sim::swarm::Failure as SearchFailure;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::wording::plural;
 use std::num::NonZero;
 use std::path::PathBuf;
 use std::thread;
@@ -304,7 +305,7 @@ impl Explorer {
             run::end_of(input, limits).map_err(|failure| Failure::invalid(failure.message))?;
         let invalid = |why: String| Failure::invalid(format!("{}: {why}", input.name));
         if session.world().has_code() {
-            return Err(invalid(quorarium_core::session::code::NO_SEARCH.to_string()));
+            return Err(invalid(quorarium_core::session::opening::code::NO_SEARCH.to_string()));
         }
         let theory = theory(session.protocol()).ok_or_else(|| {
             invalid(format!(

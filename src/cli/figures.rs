@@ -21,10 +21,10 @@ use quorarium_core::practice::find_family;
 use quorarium_core::scenario::diagnostic::Diagnostic;
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::scenario::word::did_you_mean;
-use quorarium_core::session::bookmark::Bookmark;
-use quorarium_core::session::capacity::LAB_STEPS_MAX;
-use quorarium_core::session::open::open_with_capacity;
-use quorarium_core::wording::plural;
+use quorarium_core::session::opening::open::open_with_capacity;
+use quorarium_core::session::past::bookmark::Bookmark;
+use quorarium_core::session::running::capacity::LAB_STEPS_MAX;
+use quorarium_engine::wording::plural;
 use std::path::PathBuf;
 
 const EXTENSIONS: [&str; 7] = ["md", "mdx", "qmd", "markdown", "rst", "html", "htm"];

@@ -3,13 +3,13 @@
 use super::Failure;
 use super::input::{Input, Limits};
 use super::strict::Strict;
-use quorarium_core::fleet::descriptor::RangeId;
-use quorarium_core::fleet::record::Unrecorded;
-use quorarium_core::fleet::variables::GLOBALS;
 use quorarium_core::scenario::diagnostic::Diagnostic;
 use quorarium_core::scenario::parse::parse;
-use quorarium_core::session::fleet::{FleetSession, open_range};
+use quorarium_core::session::running::fleet::{FleetSession, open_range};
 use quorarium_core::session::warnings::{Warning, run_fleet};
+use quorarium_engine::fleet::descriptor::RangeId;
+use quorarium_engine::fleet::record::Unrecorded;
+use quorarium_engine::fleet::variables::GLOBALS;
 use serde_json::{Value, json};
 use std::path::Path;
 
@@ -35,7 +35,7 @@ pub fn json(session: &FleetSession, warnings: &[Diagnostic]) -> String {
     let fleet = session.fleet();
     let mut last = json!({ "final": true, "time_us": fleet.now().0 });
     for (name, value) in GLOBALS {
-        last[name] = quorarium_core::session::json::value(&value(fleet, ()));
+        last[name] = quorarium_core::session::reporting::json::value(&value(fleet, ()));
     }
     if !warnings.is_empty() {
         last["warnings"] = json!(warnings.iter().map(Warning::from).collect::<Vec<_>>());

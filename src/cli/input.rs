@@ -10,7 +10,7 @@ use quorarium_core::lesson::collection::File;
 use quorarium_core::presets;
 use quorarium_core::scenario::diagnostic::{Diagnostic, ErrorKind};
 use quorarium_core::scenario::word::did_you_mean;
-use quorarium_core::session::fleet;
+use quorarium_core::session::running::fleet;
 use std::fs;
 use std::io::{self, Read};
 use std::path::Path;

@@ -15,7 +15,7 @@ use quorarium_core::lesson::check::exercises::Tested;
 use quorarium_core::lesson::collection::{Collection, id_of, lesson_stem};
 use quorarium_core::lesson::compile::Source;
 use quorarium_core::lesson::course::Outline;
-use quorarium_core::wording::plural;
+use quorarium_engine::wording::plural;
 use std::fs;
 use std::io::{ErrorKind, Write};
 use std::path::PathBuf;

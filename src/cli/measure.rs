@@ -6,7 +6,7 @@ use super::strict::Strict;
 use super::{Failure, folder};
 use quorarium_core::experiment::measurement::Measurement;
 use quorarium_core::experiment::{Experiment, Listed};
-use quorarium_core::wording::plural;
+use quorarium_engine::wording::plural;
 use serde_json::json;
 use std::path::{Path, PathBuf};
 

@@ -11,7 +11,7 @@ use quorarium_core::practice::worksheet::{
     self, Document, LONG_SEEDS, Sheet, to_html, to_markdown,
 };
 use quorarium_core::practice::{Family, families};
-use quorarium_core::wording::plural;
+use quorarium_engine::wording::plural;
 use std::path::PathBuf;
 
 /// All sheets are kept in memory, at a few kilobytes for each problem.

@@ -1,21 +1,19 @@
 //! `quorarium run`: runs scenarios and checks their expectations.
 
 use super::input::{Input, Limits};
-use super::notes;
-use super::output::with_field;
-use super::output::{is_closed, say, warn, write};
+use super::output::{is_closed, say, warn, with_field, write};
 use super::strict::Strict;
-use super::{Failure, exit_code, fleet, history, waiting};
+use super::{Failure, exit_code, fleet, history, notes, waiting};
 use quorarium_core::ask::start::Start;
-use quorarium_core::protocol::value::Value;
 use quorarium_core::scenario::diagnostic::Diagnostic;
 use quorarium_core::scenario::evaluate::Facts;
 use quorarium_core::scenario::parse::{first_word, is_history, parse, skipped_lines};
-use quorarium_core::scenario::statement::AnnotationKind;
 use quorarium_core::session::Session;
-use quorarium_core::session::json::{self, Step};
-use quorarium_core::session::runner::{self, Played};
-use quorarium_core::session::setup::after_setup;
+use quorarium_core::session::opening::setup::after_setup;
+use quorarium_core::session::reporting::json::{self, Step};
+use quorarium_core::session::reporting::runner::{self, Played};
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::sim::history::AnnotationKind;
 use std::path::{Path, PathBuf};
 
 /// The arguments of `run`.

@@ -4,7 +4,7 @@ use super::Failure;
 use super::input::{Input, quote};
 use super::output::warn;
 use quorarium_core::scenario::diagnostic::Diagnostic;
-use quorarium_core::wording::plural;
+use quorarium_engine::wording::plural;
 
 /// The flag of every command that reads scenarios.
 #[derive(clap::Args, Clone, Copy, Default)]

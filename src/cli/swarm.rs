@@ -2,19 +2,19 @@
 
 use super::output::{self, progress, say};
 use quorarium_core::catalog::{entries, find_protocol, words};
-use quorarium_core::protocol::cluster::NodeId;
-use quorarium_core::protocol::erased::AnyProtocol;
-use quorarium_core::protocol::rule::Rule;
-use quorarium_core::protocols::ProtocolEntry;
 use quorarium_core::scenario::phrase::MULTI_RAFT;
 use quorarium_core::scenario::statement::MACHINE;
-use quorarium_core::session::fleet::swarm::Run;
-use quorarium_core::session::setup::with_machine;
-use quorarium_core::session::swarm_export;
-use quorarium_core::sim::action::Action;
-use quorarium_core::sim::swarm::{self, Failure, Report, SwarmOptions, shrink};
-use quorarium_core::sim::world::{Setup, World};
-use quorarium_core::wording::plural;
+use quorarium_core::session::exporting::swarm_export;
+use quorarium_core::session::opening::setup::with_machine;
+use quorarium_core::session::running::fleet::swarm::Run;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::protocol::rule::Rule;
+use quorarium_engine::protocols::ProtocolEntry;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::swarm::{self, Failure, Report, SwarmOptions, shrink};
+use quorarium_engine::sim::world::{Setup, World};
+use quorarium_engine::wording::plural;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -146,7 +146,7 @@ fn names(
         Some((_, machine)) => with_machine(&arguments.protocol, words::protocol(machine))?.name,
         None => &arguments.protocol,
     };
-    if quorarium_core::catalog::is_custom(name) {
+    if quorarium_core::catalog::custom::is_custom(name) {
         return Err(format!("{name} runs your own code: use `quorarium test FILE` instead"));
     }
     let Some(protocol) = find_protocol(name).and_then(ProtocolEntry::protocol) else {
@@ -304,7 +304,7 @@ fn save(name: &str, seed: u32, scenario: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorarium_core::sim::swarm::Finding;
+    use quorarium_engine::sim::swarm::Finding;
 
     fn report(seed: u32, broke: Option<&'static str>) -> Report {
         let found = broke.map(|broke| Finding {

@@ -6,12 +6,11 @@ mod recording;
 mod summary;
 
 use self::summary::Summary;
-use super::encoding;
 use super::input::{Input, Limits, is_stdin, read_at_most};
 use super::output::{say, write};
-use super::{Failure, exit_code, folder};
+use super::{Failure, encoding, exit_code, folder};
 use encoding_rs::Encoding;
-use quorarium_core::console::quoted;
+use quorarium_core::services::shell::quoted;
 use quorarium_core::trace::{self, Names, Report, Trace};
 use std::ffi::OsString;
 use std::fs::{self, File};

@@ -6,7 +6,7 @@ use super::Failure;
 use super::input::{Input, quote_with_reason};
 use quorarium_core::compare::failed_column;
 use quorarium_core::scenario::diagnostic::{Cause, Diagnostic};
-use quorarium_core::session::runner::Played;
+use quorarium_core::session::reporting::runner::Played;
 
 /// The reason for a scenario's failure. The runner stops at the line that fails, so its session is still there.
 pub fn of_scenario(played: &Played) -> Option<String> {

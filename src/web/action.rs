@@ -19,8 +19,8 @@ pub(crate) use tasks::CommonTask;
 
 use super::pace::Speed;
 use quorarium_core::link::View;
-use quorarium_core::render::target::Target;
-use quorarium_core::session::bookmark::Bookmark;
+use quorarium_core::render::parts::target::Target;
+use quorarium_core::session::past::bookmark::Bookmark;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum UiAction {

@@ -12,8 +12,8 @@ use super::player::page::Page;
 use super::player::player;
 use figure::{Figure, Room};
 use quorarium_core::live::style_sheets;
-use quorarium_core::protocol::time::Micros;
 use quorarium_core::session::Session;
+use quorarium_engine::protocol::time::Micros;
 use yew::prelude::*;
 
 const STYLE: &str =

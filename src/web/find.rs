@@ -15,11 +15,11 @@ use super::player::page::Page;
 use super::player::{Playable, Remote, player};
 use quorarium_core::catalog::{entries, find_protocol};
 use quorarium_core::find::{ADVERSARY, Case, NO_RULE, undecided};
-use quorarium_core::language::tr;
 use quorarium_core::link::route::no_protocol;
 use quorarium_core::link::{Link, Query, quotable};
 use quorarium_core::live::style_sheets;
-use quorarium_core::protocols::{ProtocolEntry, theory};
+use quorarium_engine::protocols::{ProtocolEntry, theory};
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 const STYLE: &str = style_sheets!("cards.css", "find-pictures.css", "find.css");

@@ -7,21 +7,23 @@ use super::lab::live::LiveLab;
 use super::lab::state::LabState;
 use super::learn::continue_card;
 use super::pages::Draw;
+use super::player::address::Snapshot;
 use super::player::header::header;
 use super::player::page::Page;
-use super::player::{Playable, Remote, Snapshot, bare, built_around, player};
+use super::player::{Playable, Remote, bare, built_around, player};
 use super::start_cluster::Announcer;
 use super::widgets::icon::{self, icon};
 use super::widgets::root::Root;
 use super::widgets::shell::lost;
 use super::widgets::transport::labeled_play_button;
 use super::{browser, language, site, start_cluster};
-use quorarium_core::language::{lookup, tr};
+use crate::web::icons;
 use quorarium_core::lesson::course::Overview;
 use quorarium_core::live::style_sheets;
 use quorarium_core::reference_pages::{GLOSSARY, ReferencePage};
-use quorarium_core::render::layout::Beside;
-use quorarium_core::wording::first_sentence;
+use quorarium_core::render::parts::layout::Beside;
+use quorarium_engine::translation::{lookup, tr};
+use quorarium_engine::wording::first_sentence;
 use yew::prelude::*;
 
 /// The start page's styles, in addition to those in index.html.
@@ -51,7 +53,8 @@ impl StartCluster {
 
         let mut lab = LiveLab::new(remote, state);
         lab.appearance.beside = Beside::Writes;
-        lab.appearance.emphasis = start_cluster::emphasis(&lab.state.run.shown.scene);
+        lab.appearance.emphasis =
+            quorarium_core::start_cluster::emphasis(&lab.state.run.shown.scene);
         if should_play {
             lab.apply(UiAction::TogglePlay)?;
         }
@@ -78,7 +81,7 @@ impl Playable for StartCluster {
                     { introduction() }
                     <p class="ways">
                         <a class="btn pri lg" href={Overview::FIRST.address()}>
-                            { lookup(Overview::FIRST.title()) }{ icon(icon::ONWARD) }
+                            { lookup(Overview::FIRST.title()) }{ icon(icons::ONWARD) }
                         </a>
                         { button(state) }
                     </p>
@@ -186,7 +189,7 @@ fn button(state: &LabState) -> Html {
     };
     html! {
         <button type="button" class="btn lg" data-do={format!("do {verb} {}", node.name)}>
-            { icon(icon::POWER) }{ says }
+            { icon(icons::POWER) }{ says }
         </button>
     }
 }
@@ -214,7 +217,7 @@ fn entrances() -> Html {
     let entrance = |href: &'static str, title: &str, text: Html, links: Html| {
         html! {
             <section>
-                <h2><a {href}>{ title }{ icon(icon::ONWARD) }</a></h2>
+                <h2><a {href}>{ title }{ icon(icons::ONWARD) }</a></h2>
                 <p>{ text }</p>
                 <div>{ links }</div>
             </section>

@@ -1,8 +1,8 @@
 //! The keys and their actions.
 
 use super::action::UiAction;
-use quorarium_core::language::msg;
-use quorarium_core::render::target::Target;
+use quorarium_core::render::parts::target::Target;
+use quorarium_engine::translation::msg;
 
 /// The keys and their effects, as listed in the keyboard shortcuts sheet.
 pub const KEYS: &[(&str, &str)] = &[

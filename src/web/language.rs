@@ -4,9 +4,9 @@ use super::browser::{deployment, files};
 use crate::web::browser::lazy::lazy;
 use gloo_utils::{document_element, window};
 use quorarium_core::language::{
-    ENGLISH, INSTALLED, LANGUAGES, OFFERS, install, is_translating, msg, stop_translating,
-    translate_if_covered,
+    ENGLISH, INSTALLED, LANGUAGES, OFFERS, install, stop_translating, translate_if_covered,
 };
+use quorarium_engine::translation::{is_translating, msg};
 use std::cell::Cell;
 use yew::prelude::*;
 

@@ -35,11 +35,12 @@ use super::widgets::shell::{failed, loading};
 use super::widgets::still_buttons::Stills;
 use crate::web::browser::lazy::{Loaded, lazy};
 use crate::web::experiments::{self, Experiments};
+use crate::web::storage::progress;
 use fleet::FleetLessons;
 use list::List;
 use quorarium_core::catalog::find_protocol;
 use quorarium_core::exercise::catalog::find_exercise_lesson;
-use quorarium_core::language::{ENGLISH, in_english, lookup, tr};
+use quorarium_core::language::ENGLISH;
 use quorarium_core::lesson::course::{Outline, parts_of};
 use quorarium_core::lesson::exercise::links::exercise_address;
 use quorarium_core::lesson::path::LearningPath;
@@ -49,10 +50,11 @@ use quorarium_core::link::lesson_source::{CHAPTER, ENDING, FOLDER, LessonSource,
 use quorarium_core::link::route::no_protocol;
 use quorarium_core::link::{Query, quotable};
 use quorarium_core::live::style_sheets;
-use quorarium_core::protocols::ProtocolEntry;
-use quorarium_core::render::stage;
+use quorarium_core::render::layouts::stage;
 use quorarium_core::scenario::diagnostic::Diagnostic;
 use quorarium_core::scenario::parse::parse;
+use quorarium_engine::protocols::ProtocolEntry;
+use quorarium_engine::translation::{in_english, lookup, tr};
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -323,7 +325,7 @@ pub async fn stills(name: &str, query: &str) -> Option<Stills> {
 
 /// The order of the parts for this reader, who gets review questions only on lessons that they have started.
 fn order(lesson: &Lesson, source: &LessonSource) -> Vec<usize> {
-    let progress = storage::load_progress(source);
+    let progress = progress::load_progress(source);
     lesson.order(|known| progress.count(known) > 0)
 }
 

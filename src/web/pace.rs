@@ -1,7 +1,7 @@
 //! Turns wall time into simulated time, by the rules of `session::watching`.
 
-use quorarium_core::protocol::time::Micros;
-use quorarium_core::session::watching;
+use quorarium_core::session::pacing::watching;
+use quorarium_engine::protocol::time::Micros;
 
 /// Real milliseconds per simulated millisecond at 1× speed, when several runs share a clock.
 const REAL_MS_A_SIMULATED: f64 = 12.0;

@@ -5,7 +5,7 @@ use super::player::page::Page;
 use super::{compare, experiments, find, fleet, practice, write};
 use quorarium_core::catalog::find_protocol;
 use quorarium_core::link::route::Route;
-use quorarium_core::protocols::ProtocolEntry;
+use quorarium_engine::protocols::ProtocolEntry;
 use yew::Html;
 
 /// Draws a page from the name and the query in its address.

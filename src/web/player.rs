@@ -27,7 +27,6 @@ mod tasks;
 mod trace_file;
 mod unfinished;
 
-pub use address::{Addressed, Keep, Snapshot};
 pub use address_bar::resume_address;
 pub use component::{lasting_player, player};
 pub use handle::{Handle, Remote};

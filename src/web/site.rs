@@ -1,11 +1,11 @@
 //! The list of pages, from which the menus and the search are built, and the part of the manual that explains each page.
 
 use quorarium_core::catalog;
-use quorarium_core::language::{lookup, msg, tr};
 use quorarium_core::link::ready::{KUBERNETES, ReadyLab};
 use quorarium_core::link::route::Route;
-use quorarium_core::protocols::ProtocolEntry;
 use quorarium_core::reference_pages::{REFERENCE_PAGES, ReferencePage};
+use quorarium_engine::protocols::ProtocolEntry;
+use quorarium_engine::translation::{lookup, msg, tr};
 
 /// A link to a page.
 pub struct Entry {

@@ -1,10 +1,8 @@
 //! The start page's cluster: its requests, its caption and what it announces. [`quorarium_core::start_cluster`] has its initial state and its static picture.
 
 use super::lab::state::LabState;
-use quorarium_core::sim::event::EventKind;
 use quorarium_core::start_cluster;
-
-pub use quorarium_core::start_cluster::{START_PROTOCOL, emphasis, first_picture};
+use quorarium_engine::sim::event::EventKind;
 
 /// Creates a cluster that has a leader and a write in flight.
 pub fn open() -> Result<LabState, String> {
@@ -37,11 +35,11 @@ pub fn is_disturbed(state: &LabState) -> bool {
 /// The caption below the picture. It stays the same until the reader intervenes, and then follows the election.
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(super) fn narration(
-    scene: &quorarium_core::session::scene::Scene,
+    scene: &quorarium_core::session::showing::scene::Scene,
     is_disturbed: bool,
 ) -> String {
-    use quorarium_core::language::tr;
-    use quorarium_core::protocol::inspect::Glyph;
+    use quorarium_engine::protocol::inspect::Glyph;
+    use quorarium_engine::translation::tr;
 
     let running = || {
         scene

@@ -1,8 +1,6 @@
 //! The embed studio: choose a moment and what is shown of it, see it at its size, and copy the lines that put it into a
 //! page. Its address is that of the embed, with `studio` in the place of `embed`, and the size besides.
 
-pub use super::embed::{snippets, spec};
-
 #[cfg(any(test, target_arch = "wasm32"))]
 mod content;
 #[cfg(target_arch = "wasm32")]

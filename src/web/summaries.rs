@@ -7,10 +7,10 @@ use super::player::document;
 use super::player::page::Page;
 use super::widgets::loader::{Show, loader};
 use super::widgets::shell::{failed, loading};
-use quorarium_core::language::{lookup, tr};
 use quorarium_core::live::style_sheets;
 use quorarium_core::reference_pages::ReferencePage;
 use quorarium_core::summaries::{OPENING, glossary};
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 const STYLE: &str = style_sheets!("summaries.css");

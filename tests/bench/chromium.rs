@@ -5,9 +5,9 @@ mod workload;
 
 use js_sys::Promise;
 use js_sys::futures::JsFuture;
-use quorarium::catalog::find_protocol;
-use quorarium::protocol::erased::AnyProtocol;
-use quorarium::protocols::ProtocolEntry;
+use quorarium_core::catalog::find_protocol;
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::protocols::ProtocolEntry;
 use std::hint::black_box;
 use wasm_bindgen_test::{console_log, wasm_bindgen_test, wasm_bindgen_test_configure};
 use workload::{LONG, Work, history, percentile, places, world};

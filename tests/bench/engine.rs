@@ -11,9 +11,9 @@ mod stateright_paxos;
 mod traces;
 mod workload;
 
-use quorarium::catalog;
-use quorarium::protocol::erased::AnyProtocol;
-use quorarium::protocol::profile::Workload;
+use quorarium_core::catalog;
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::protocol::profile::Workload;
 use std::hint::black_box;
 use std::time::Instant;
 use workload::{LONG, Work, history, percentile, places, world};

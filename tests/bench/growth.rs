@@ -1,9 +1,10 @@
 //! How time and memory grow when a job is made ten times as long.
 
 use crate::memory;
-use quorarium::lesson::{check, compile};
-use quorarium::render::{client_history, mermaid};
-use quorarium::session::runner::play;
+use quorarium_core::lesson::{check, compile};
+use quorarium_core::render::charts::client_history;
+use quorarium_core::render::stills::mermaid;
+use quorarium_core::session::reporting::runner::play;
 use std::hint::black_box;
 use std::time::Instant;
 

@@ -44,8 +44,8 @@ use std::time::Duration;
 
 use harness::Browser;
 use page::Page;
-use quorarium::catalog;
-use quorarium::find::Case;
+use quorarium_core::catalog;
+use quorarium_core::find::Case;
 use serde_json::{Value, json};
 use thirtyfour::prelude::*;
 

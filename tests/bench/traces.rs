@@ -3,7 +3,7 @@
 #[path = "../tools/traces/simulated.rs"]
 mod simulated;
 
-use quorarium::session::open::open_scenario;
+use quorarium_core::session::opening::open::open_scenario;
 use quorarium_core::trace::{self, Names};
 use serde_json::Value;
 use std::hint::black_box;

@@ -3,14 +3,14 @@
 //!
 //! It is a module of the native bench and of the one in Chromium, so that both run the same events.
 
-use quorarium::protocol::cluster::{ClientId, NodeId};
-use quorarium::protocol::command::Operation;
-use quorarium::protocol::erased::AnyProtocol;
-use quorarium::protocol::membership::{AdminRequest, JoinAs};
-use quorarium::protocol::profile::Workload;
-use quorarium::sim::action::Action;
-use quorarium::sim::history::History;
-use quorarium::sim::world::{Setup, World};
+use quorarium_engine::protocol::cluster::{ClientId, NodeId};
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::protocol::membership::{AdminRequest, JoinAs};
+use quorarium_engine::protocol::profile::Workload;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::history::History;
+use quorarium_engine::sim::world::{Setup, World};
 
 /// Events between two requests.
 const REQUEST_EVERY: u64 = 20;

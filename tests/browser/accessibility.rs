@@ -191,7 +191,7 @@ fn a_violation_is_announced_to_screen_readers_at_once() {
         }
         assert!(!page.is_true(is_whole).await?, "nothing broke");
         let said = page.text("#alarm").await?;
-        assert!(said.contains(quorarium::protocol::invariant::title(broken)), "{said}");
+        assert!(said.contains(quorarium_engine::protocol::invariant::title(broken)), "{said}");
         page.act("seek 0").await?;
         page.until("silence", &is_silent).await
     });

@@ -2,13 +2,13 @@
 //!
 //! Sizes are in KB, with brotli and without fonts. No single file has a limit.
 
-use quorarium::link::Link;
+use quorarium_core::link::Link;
 use std::collections::BTreeSet;
 use std::fs;
 
-use quorarium::exercise::catalog::EXERCISE_LESSONS;
-use quorarium::lesson::course;
-use quorarium::{catalog, presets};
+use quorarium_core::exercise::catalog::EXERCISE_LESSONS;
+use quorarium_core::lesson::course;
+use quorarium_core::{catalog, presets};
 use thirtyfour::prelude::*;
 
 use crate::coverage::sample;

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use quorarium::lesson::course::lessons;
-use quorarium::lesson::path::LearningPath;
+use quorarium_core::lesson::course::lessons;
+use quorarium_core::lesson::path::LearningPath;
 use serde_json::{Value, json};
 use thirtyfour::prelude::*;
 

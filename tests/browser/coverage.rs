@@ -6,7 +6,7 @@
 use std::hash::Hash;
 use std::thread;
 
-use quorarium::protocol::digest::Digest;
+use quorarium_engine::protocol::digest::Digest;
 
 pub use crate::full_run::{is_full, repetitions};
 use crate::sweep;

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use quorarium::lesson::compile::read;
+use quorarium_core::lesson::compile::read;
 use thirtyfour::prelude::*;
 
 use crate::harness::Browser;

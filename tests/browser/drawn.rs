@@ -1,12 +1,14 @@
 //! The pictures of a lab are the same in every browser: each has to the letter the shapes that are computed here, since
 //! nothing in them is placed by what a browser measures.
 
-use quorarium::presets;
-use quorarium::render::layout::Beside;
-use quorarium::render::stage::{self, Seen, StageParams};
-use quorarium::render::{Form, Frame, Shape, svg, timeline};
-use quorarium::session::Session;
-use quorarium::session::runner::end_of_scenario;
+use quorarium_core::presets;
+use quorarium_core::render::layouts::{stage, timeline};
+use quorarium_core::render::markup::svg;
+use quorarium_core::render::parts::layout::Beside;
+use quorarium_core::render::parts::viewpoint::{Seen, StageParams};
+use quorarium_core::render::{Form, Frame, Shape};
+use quorarium_core::session::Session;
+use quorarium_core::session::reporting::runner::end_of_scenario;
 use thirtyfour::prelude::*;
 
 use crate::lab_table::{LABS, in_labs};

@@ -1,8 +1,8 @@
 //! etcd and Kubernetes in the page.
 
-use quorarium::presets;
-use quorarium::protocol::value::Value;
-use quorarium::session::open::open_scenario;
+use quorarium_core::presets;
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_engine::protocol::value::Value;
 use thirtyfour::prelude::*;
 
 use crate::harness::Browser;

@@ -1,8 +1,8 @@
 //! The pages of "Find a bug".
 
-use quorarium::catalog::find_protocol;
-use quorarium::find::search::{ExhaustiveSearch, sizes};
-use quorarium::protocol::value::grouped;
+use quorarium_core::catalog::find_protocol;
+use quorarium_core::find::search::{ExhaustiveSearch, sizes};
+use quorarium_engine::protocol::value::grouped;
 use thirtyfour::prelude::*;
 
 use crate::harness::Browser;

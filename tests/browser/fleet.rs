@@ -1,7 +1,7 @@
 //! The page of a fleet.
 
-use quorarium::fleet::descriptor::RangeId;
-use quorarium::session::fleet::{FleetSession, open_range};
+use quorarium_core::session::running::fleet::{FleetSession, open_range};
+use quorarium_engine::fleet::descriptor::RangeId;
 use serde_json::json;
 use thirtyfour::prelude::*;
 

@@ -6,9 +6,9 @@
 use crate::figures;
 use crate::harness::Browser;
 use crate::page::Page;
-use quorarium::catalog;
-use quorarium::link::Link;
-use quorarium::link::ready::ReadyLab;
+use quorarium_core::catalog;
+use quorarium_core::link::Link;
+use quorarium_core::link::ready::ReadyLab;
 use thirtyfour::prelude::*;
 
 const DEFECTS: &str = include_str!("frame_defects.js");

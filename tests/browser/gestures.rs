@@ -127,7 +127,7 @@ fn drawing_a_line_around_nodes_partitions_them() {
         let told = page.told().await?;
         let mut others = page.names().await?;
         others.remove(place);
-        let others = quorarium::wording::and_list(others);
+        let others = quorarium_engine::wording::and_list(others);
         assert!(told.contains(&format!("{name} can no longer reach {others}.")), "{told}");
 
         let on_wall = "const wall = document.querySelector('.stage .barrier');

@@ -5,11 +5,11 @@
 mod noise;
 
 use noise::{FRAME, HOSTILE, LINK, Noise, PLACES};
-use quorarium::catalog::find_protocol;
-use quorarium::link::Link;
-use quorarium::link::route::Route;
-use quorarium::protocols::PROTOCOLS;
 use quorarium::web::embed::options::{Options, Subject, is_lesson};
+use quorarium_core::catalog::find_protocol;
+use quorarium_core::link::Link;
+use quorarium_core::link::route::Route;
+use quorarium_engine::protocols::PROTOCOLS;
 use serde_json::json;
 use thirtyfour::prelude::*;
 

@@ -1,6 +1,6 @@
 //! The labs, all of which get the same tests: a protocol is a row, and the row holds the differences.
 
-use quorarium::protocols::PROTOCOLS;
+use quorarium_engine::protocols::PROTOCOLS;
 use thirtyfour::prelude::*;
 
 use crate::coverage::first_and;

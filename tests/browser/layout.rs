@@ -1,10 +1,10 @@
 //! Bounding boxes: nothing overlaps, nothing is cut off, and nothing moves during a step.
 
-use quorarium::protocol::profile::Workload;
+use quorarium_engine::protocol::profile::Workload;
 use serde_json::json;
 use thirtyfour::prelude::*;
 
-use quorarium::protocols::{PROTOCOLS, ProtocolEntry};
+use quorarium_engine::protocols::{PROTOCOLS, ProtocolEntry};
 
 use crate::coverage::{is_due, repetitions, sample};
 use crate::harness::Browser;

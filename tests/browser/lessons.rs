@@ -1,9 +1,9 @@
 //! Lessons: one played by keyboard alone, every part of every one opened, and lessons of somebody else's.
 
-use quorarium::lesson::Block;
-use quorarium::lesson::player::Player;
-use quorarium::lesson::prose::{Inline, LinkTarget, Prose};
-use quorarium::practice::families;
+use quorarium_core::lesson::Block;
+use quorarium_core::lesson::player::Player;
+use quorarium_core::lesson::prose::{Inline, LinkTarget, Prose};
+use quorarium_core::practice::families;
 use serde_json::{Value, json};
 use thirtyfour::prelude::*;
 

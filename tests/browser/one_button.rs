@@ -1,9 +1,9 @@
 //! The main button leads through every part of the course with equally many presses at every size, and keeps what is new in view.
 
-use quorarium::lesson::Block;
-use quorarium::lesson::passage::Kind;
-use quorarium::lesson::path::LearningPath;
-use quorarium::lesson::prose::{Inline, Prose};
+use quorarium_core::lesson::Block;
+use quorarium_core::lesson::passage::Kind;
+use quorarium_core::lesson::path::LearningPath;
+use quorarium_core::lesson::prose::{Inline, Prose};
 use serde::Deserialize;
 use std::collections::BTreeSet;
 use thirtyfour::prelude::*;
@@ -159,7 +159,7 @@ fn one_button_leads_through_the_parts_at_every_size() {
 
 /// For each question of a part, the first words of every headline and paragraph between the last movement and that question.
 /// Paragraphs behind More are left out.
-fn premises(lesson: &quorarium::lesson::Lesson, part: usize) -> Vec<Vec<String>> {
+fn premises(lesson: &quorarium_core::lesson::Lesson, part: usize) -> Vec<Vec<String>> {
     let (blocks, passages) = (&lesson.parts[part].blocks, lesson.passages(part));
     let words = |block: usize| {
         let text = match (&blocks[block], block.checked_sub(1).map(|above| &blocks[above])) {
@@ -271,7 +271,7 @@ fn a_click_adds_only_its_own_text_to_the_live_region_and_highlights_what_it_poin
     let with_lesson = || {
         crate::site::with_files("argument", |folder| {
             let source =
-                quorarium::lesson::compile::read(include_str!("../data/lessons/argument.md"));
+                quorarium_core::lesson::compile::read(include_str!("../data/lessons/argument.md"));
             std::fs::write(folder.join("argument.lesson"), source.unwrap().lesson.to_bytes())
                 .unwrap();
         })

@@ -1,6 +1,6 @@
 //! The core lessons show one thing at a time, in every window, and a stop looks the same however the reader comes to it.
 
-use quorarium::lesson::course::{is_core, lessons};
+use quorarium_core::lesson::course::{is_core, lessons};
 use serde::Deserialize;
 use thirtyfour::prelude::*;
 

@@ -1,9 +1,9 @@
 //! Presenter mode: clickers, exploring, freezing, the window of notes, lessons before an audience, and what is legible.
 
-use quorarium::lesson::Block;
-use quorarium::lesson::course::is_core;
-use quorarium::lesson::prose::{Inline, plain};
-use quorarium::presets::{self, Preset};
+use quorarium_core::lesson::Block;
+use quorarium_core::lesson::course::is_core;
+use quorarium_core::lesson::prose::{Inline, plain};
+use quorarium_core::presets::{self, Preset};
 use thirtyfour::prelude::*;
 
 use crate::course::course;

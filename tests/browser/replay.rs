@@ -3,8 +3,8 @@
 //! The presses are made by a script in the page, so that there can be many. `tests/session/replay.rs` makes far more actions
 //! without a browser.
 
-use quorarium::catalog;
-use quorarium::link::Link;
+use quorarium_core::catalog;
+use quorarium_core::link::Link;
 use serde_json::json;
 use thirtyfour::prelude::*;
 

@@ -7,11 +7,11 @@ use std::path::Path;
 use std::process::Command;
 
 use base64::prelude::*;
-use quorarium::presets;
-use quorarium::render::still;
-use quorarium::session::open::open_scenario;
-use quorarium::web::studio::snippets::{Content, Snippet, Tool};
-use quorarium::web::studio::spec::Spec;
+use quorarium::web::embed::snippets::{Content, Snippet, Tool};
+use quorarium::web::embed::spec::Spec;
+use quorarium_core::presets;
+use quorarium_core::render::stills::still;
+use quorarium_core::session::opening::open::open_scenario;
 use serde_json::json;
 use thirtyfour::prelude::*;
 

@@ -2,11 +2,11 @@
 
 use std::fs;
 
-use quorarium::language::LANGUAGES;
-use quorarium::lesson::course::{ABOUT, lessons};
-use quorarium::lesson::{Block, Lesson};
-use quorarium::practice::families;
-use quorarium::reference_pages::REFERENCE_PAGES;
+use quorarium_core::language::LANGUAGES;
+use quorarium_core::lesson::course::{ABOUT, lessons};
+use quorarium_core::lesson::{Block, Lesson};
+use quorarium_core::practice::families;
+use quorarium_core::reference_pages::REFERENCE_PAGES;
 use serde_json::json;
 use thirtyfour::prelude::*;
 

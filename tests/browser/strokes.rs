@@ -4,9 +4,9 @@ use std::f64::consts::TAU;
 use std::fs;
 
 use miniz_oxide::inflate::decompress_to_vec;
-use quorarium::lesson::collection::lesson_stem;
-use quorarium::lesson::{Block, compile};
-use quorarium::link::{Link, Source};
+use quorarium_core::lesson::collection::lesson_stem;
+use quorarium_core::lesson::{Block, compile};
+use quorarium_core::link::{Link, Source};
 use serde_json::json;
 use thirtyfour::prelude::*;
 

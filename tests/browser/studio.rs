@@ -1,13 +1,13 @@
 //! The embed studio: a choice is seen in the embed, stands in the address, and is copied for every tool.
 
-use quorarium::catalog::entries;
-use quorarium::compare::COMPARISONS;
-use quorarium::exercise::catalog::EXERCISE_LESSONS;
-use quorarium::experiment::EXPERIMENTS;
-use quorarium::presets;
-use quorarium::session::fleet;
-use quorarium::session::runner::end_of_scenario;
-use quorarium::web::studio::snippets::Tool;
+use quorarium::web::embed::snippets::Tool;
+use quorarium_core::catalog::entries;
+use quorarium_core::compare::COMPARISONS;
+use quorarium_core::exercise::catalog::EXERCISE_LESSONS;
+use quorarium_core::experiment::EXPERIMENTS;
+use quorarium_core::presets;
+use quorarium_core::session::reporting::runner::end_of_scenario;
+use quorarium_core::session::running::fleet;
 use serde_json::Value;
 use thirtyfour::prelude::*;
 
@@ -169,7 +169,7 @@ fn each_kind_lists_its_own_content_and_options() {
         ("learn", None, vec![logs, timeline]),
         ("multi-raft", Some(fleet::presets::PRESETS.len()), vec![time, view, timeline]),
         ("speed", Some(EXPERIMENTS.len()), vec![]),
-        ("practice", Some(quorarium::practice::families().count()), vec![]),
+        ("practice", Some(quorarium_core::practice::families().count()), vec![]),
         ("write", Some(EXERCISE_LESSONS.iter().map(|it| it.parts.len()).sum()), vec![]),
         ("find/adversary", Some(1), vec![step, timeline]),
         ("find", None, vec![step, view, timeline]),

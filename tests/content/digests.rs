@@ -3,11 +3,11 @@
 use super::lessons::COURSE;
 use crate::support::generated;
 use crate::support::scenarios::open;
-use quorarium::handout::{Handout, Options};
-use quorarium::presets::{self, LECTURES};
-use quorarium::protocol::digest::Digest;
-use quorarium::render::still;
-use quorarium::static_pages;
+use quorarium_core::handout::{Handout, Options};
+use quorarium_core::presets::{self, LECTURES};
+use quorarium_core::render::stills::still;
+use quorarium_core::static_pages;
+use quorarium_engine::protocol::digest::Digest;
 
 /// Compares a file that has one line for each name and digest.
 fn check(kind: &str, digests: impl Iterator<Item = (String, u64)>) {

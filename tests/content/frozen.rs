@@ -2,14 +2,14 @@
 
 use crate::content::languages::{english, shown, speak};
 use crate::support::generated;
-use quorarium::language::file::File;
-use quorarium::lesson::check::check;
-use quorarium::lesson::collection::{self, assemble};
-use quorarium::lesson::compile::{self, Source};
-use quorarium::lesson::course::Outline;
-use quorarium::lesson::progress::Progress;
-use quorarium::lesson::{Block, DecodeError, Detail, Lesson};
-use quorarium::presets;
+use quorarium_core::language::file::File;
+use quorarium_core::lesson::check::check;
+use quorarium_core::lesson::collection::{self, assemble};
+use quorarium_core::lesson::compile::{self, Source};
+use quorarium_core::lesson::course::Outline;
+use quorarium_core::lesson::progress::Progress;
+use quorarium_core::lesson::{Block, DecodeError, Detail, Lesson};
+use quorarium_core::presets;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::process::Command;

@@ -4,16 +4,17 @@ mod template;
 
 use crate::support::generated;
 use crate::support::scenarios::open;
-use quorarium::language::file::File;
-use quorarium::language::{LANGUAGES, NameScope, OFFERS, displayed, install, translate_if_covered};
-use quorarium::link::Link;
-use quorarium::presets::{self, PRESETS};
-use quorarium::protocol::fact::fill;
-use quorarium::protocol::value::Value;
-use quorarium::render::plain::renamed;
-use quorarium::render::still;
-use quorarium::session::json::run_to_json;
-use quorarium::wording::{and_list, with_period};
+use quorarium_core::language::file::File;
+use quorarium_core::language::{LANGUAGES, OFFERS, install, translate_if_covered};
+use quorarium_core::link::Link;
+use quorarium_core::presets::{self, PRESETS};
+use quorarium_core::render::layouts::plain::renamed;
+use quorarium_core::render::stills::still;
+use quorarium_core::session::reporting::json::run_to_json;
+use quorarium_engine::protocol::fact::fill;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::translation::{NameScope, displayed};
+use quorarium_engine::wording::{and_list, with_period};
 use std::collections::BTreeSet;
 use std::fs;
 

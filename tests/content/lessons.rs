@@ -31,9 +31,9 @@ mod writing;
 
 use crate::support::program::folder;
 use flate2::read::GzDecoder;
-use quorarium::lesson::collection::{Collection, File, assemble};
-use quorarium::lesson::compile::{Source, read};
-use quorarium::scenario::diagnostic::Diagnostic;
+use quorarium_core::lesson::collection::{Collection, File, assemble};
+use quorarium_core::lesson::compile::{Source, read};
+use quorarium_core::scenario::diagnostic::Diagnostic;
 use std::fs;
 use std::path::Path;
 use std::sync::LazyLock;

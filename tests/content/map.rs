@@ -1,11 +1,11 @@
 //! Checks `content/map.toml`: it leaves nothing without a lesson, and names only what exists.
 
-use quorarium::catalog;
-use quorarium::compare::COMPARISONS;
-use quorarium::lesson::course::{CHALLENGES, FILES, lessons};
-use quorarium::lesson::map::{self, Taught};
-use quorarium::presets::{self, Preset};
-use quorarium::protocol::rule::{Rule, Switch};
+use quorarium_core::catalog;
+use quorarium_core::compare::COMPARISONS;
+use quorarium_core::lesson::course::{CHALLENGES, FILES, lessons};
+use quorarium_core::lesson::map::{self, Taught};
+use quorarium_core::presets::{self, Preset};
+use quorarium_engine::protocol::rule::{Rule, Switch};
 
 /// The protocols whose switchable rules all need a lesson. Other rules may fall back on the lesson of their lab.
 const CONSENSUS: [&str; 4] = ["raft", "paxos", "multi-paxos", "zab"];

@@ -1,12 +1,12 @@
 //! The built-in scenarios run, and their lists match the files in `content/scenarios`.
 
 use crate::support::files::files_below;
-use quorarium::catalog;
-use quorarium::compare::{COMPARISONS, Comparison};
-use quorarium::experiment::Experiment;
-use quorarium::presets::{self, LECTURE_CARDS, LECTURES, PRESETS, UNLISTED, named};
-use quorarium::session::open::open_scenario;
-use quorarium::session::runner::run_scenario;
+use quorarium_core::catalog;
+use quorarium_core::compare::{COMPARISONS, Comparison};
+use quorarium_core::experiment::Experiment;
+use quorarium_core::presets::{self, LECTURE_CARDS, LECTURES, PRESETS, UNLISTED, named};
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::session::reporting::runner::run_scenario;
 use std::fs;
 
 /// A preset has a title, a description, captions, expectations and a fixed seed.
@@ -73,8 +73,9 @@ fn every_lecture_can_be_given_unprepared() {
 #[test]
 fn every_file_under_scenarios_has_a_name() {
     let files = files_below("content/scenarios", "scenario");
-    let named =
-        presets::all().chain(quorarium::session::fleet::presets::PRESETS).map(|preset| preset.text);
+    let named = presets::all()
+        .chain(quorarium_core::session::running::fleet::presets::PRESETS)
+        .map(|preset| preset.text);
     let named: Vec<&str> = named.chain(COMPARISONS.iter().map(|named| named.text)).collect();
     for file in &files {
         let text = fs::read_to_string(file).unwrap();
@@ -115,7 +116,7 @@ fn no_built_in_value_is_named_after_a_color() {
         .map(|file| fs::read_to_string(file).unwrap())
         .filter(|text| UNLISTED.iter().all(|it| it.text != text))
         .collect();
-    texts.push(quorarium::sim::explore::VALUES.map(|it| format!("propose {it}\n")).concat());
+    texts.push(quorarium_engine::sim::explore::VALUES.map(|it| format!("propose {it}\n")).concat());
     let has_values =
         |line: &&str| ["request ", "propose ", "given "].iter().any(|it| line.starts_with(it));
     for line in texts.iter().flat_map(|text| text.lines()).filter(has_values) {

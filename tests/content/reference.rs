@@ -1,14 +1,14 @@
 //! The reference of the scenario language: it has everything, and its examples run.
 
 use crate::support::generated;
-use quorarium::compare::Comparison;
-use quorarium::experiment::Experiment;
-use quorarium::experiment::measurement::Measurement;
-use quorarium::reference::{address, entries, llms, markdown};
-use quorarium::scenario::condition::Operator;
-use quorarium::session::fleet::FleetSession;
-use quorarium::session::runner::run_scenario;
-use quorarium::sim::world::queries::GLOBALS;
+use quorarium_core::compare::Comparison;
+use quorarium_core::experiment::Experiment;
+use quorarium_core::experiment::measurement::Measurement;
+use quorarium_core::reference::{address, entries, llms, markdown};
+use quorarium_core::scenario::condition::Operator;
+use quorarium_core::session::reporting::runner::run_scenario;
+use quorarium_core::session::running::fleet::FleetSession;
+use quorarium_engine::sim::world::queries::GLOBALS;
 
 #[test]
 fn every_example_runs_where_its_link_leads_and_has_its_statement() {

@@ -3,8 +3,8 @@
 #[path = "../../crates/xtask/src/rule_source.rs"]
 mod rule_source;
 
-use quorarium::session::open::open_scenario;
-use quorarium::{catalog, presets};
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::{catalog, presets};
 use std::collections::BTreeSet;
 use std::path::Path;
 

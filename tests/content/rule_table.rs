@@ -1,8 +1,8 @@
 //! The table of rules in `docs/rules.md` is written from the rules themselves, and so is what is said of differing sources.
 
 use crate::support::generated;
-use quorarium::catalog;
-use quorarium::protocol::rule::Switch;
+use quorarium_core::catalog;
+use quorarium_engine::protocol::rule::Switch;
 use std::fmt::Write;
 
 const FILE: &str = "docs/rules.md";
@@ -16,7 +16,7 @@ fn table() -> String {
     let protocols = catalog::loaded().map(|it| {
         (it.profile().name, it.profile().title, catalog::own_rules(it), it.profile().stances)
     });
-    let fleet = ("fleet", "Multi-Raft", quorarium::fleet::rules::RULES.to_vec(), &[][..]);
+    let fleet = ("fleet", "Multi-Raft", quorarium_engine::fleet::rules::RULES.to_vec(), &[][..]);
     for (name, title, rules, choices) in protocols.chain([fleet]) {
         write!(
             text,

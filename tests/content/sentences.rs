@@ -1,14 +1,14 @@
 //! The kinds of awkward sentence that a program can recognize, in every step of the built-in scenarios.
 
-use quorarium::catalog;
-use quorarium::presets::{LECTURES, PRESETS};
-use quorarium::protocol::fact::fill;
-use quorarium::protocol::invariant::title;
-use quorarium::protocol::value::Value;
-use quorarium::session::consequences::rules_off_label;
-use quorarium::session::open::open_scenario;
-use quorarium::session::sources::source_name;
-use quorarium::sim::trace::TraceLine;
+use quorarium_core::catalog;
+use quorarium_core::presets::{LECTURES, PRESETS};
+use quorarium_core::session::explaining::sources::source_name;
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::session::showing::consequences::rules_off_label;
+use quorarium_engine::protocol::fact::fill;
+use quorarium_engine::protocol::invariant::title;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::sim::trace::TraceLine;
 use std::collections::BTreeSet;
 
 fn lines(scenario: &str) -> Vec<TraceLine> {
@@ -89,7 +89,7 @@ fn a_step_down_is_the_main_sentence_in_every_protocol() {
 
 #[test]
 fn a_late_reply_of_raft_does_not_explain_a_headline_about_pods() {
-    let text = quorarium::presets::named("etcd", "kubectl-apply").unwrap().text;
+    let text = quorarium_core::presets::named("etcd", "kubectl-apply").unwrap().text;
     let mut session = open_scenario(text).unwrap().session;
     session.seek(197);
     assert!(session.is_late_reply(&session.tell(197, 197)[0]));

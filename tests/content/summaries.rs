@@ -1,15 +1,15 @@
 //! The reference pages cover their protocols, and every link opens a step that shows what its line says.
 
-use quorarium::catalog::{find_protocol, own_rules};
-use quorarium::lesson::collection::File;
-use quorarium::lesson::course::{TERMS, lessons};
-use quorarium::link::route::Route;
-use quorarium::link::{Link, Source};
-use quorarium::presets;
-use quorarium::reference_pages::{REFERENCE_PAGES, ReferencePage};
-use quorarium::session::Session;
-use quorarium::session::open::open_scenario;
-use quorarium::summaries::{Built, Evidence, build};
+use quorarium_core::catalog::{find_protocol, own_rules};
+use quorarium_core::lesson::collection::File;
+use quorarium_core::lesson::course::{TERMS, lessons};
+use quorarium_core::link::route::Route;
+use quorarium_core::link::{Link, Source};
+use quorarium_core::presets;
+use quorarium_core::reference_pages::{REFERENCE_PAGES, ReferencePage};
+use quorarium_core::session::Session;
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::summaries::{Built, Evidence, build};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::sync::LazyLock;

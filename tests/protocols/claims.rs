@@ -21,7 +21,7 @@ mod zab;
 mod zookeeper;
 
 use oracle::Oracle;
-use quorarium::session::open::open_scenario;
+use quorarium_core::session::opening::open::open_scenario;
 
 /// An oracle is asked before those that follow it, so a service comes before its protocol.
 const ORACLES: &[&Oracle] = &[
@@ -81,7 +81,7 @@ protocols! {
 
 #[test]
 fn every_protocol_is_checked() {
-    let all = quorarium::catalog::loaded().filter(|it| !it.profile().rules.is_empty());
+    let all = quorarium_core::catalog::loaded().filter(|it| !it.profile().rules.is_empty());
     let unchecked = all.map(|it| it.profile().name).filter(|name| !PROTOCOLS.contains(name));
     assert_eq!(Vec::from_iter(unchecked), [""; 0]);
 }

@@ -3,12 +3,12 @@
 use crate::support::histories::{
     PORCUPINE, PUBLISHED, Store, WITH_REASONS, calls, random_histories,
 };
-use quorarium::protocol::command::Reply;
-use quorarium::render::client_history::{Drawn, draw, text};
-use quorarium::render::{Form, Shape};
-use quorarium::session::client_history::ClientHistory;
-use quorarium::session::runner::play;
-use quorarium::sim::linearize::{CallRecord, Finding, Verdict, check};
+use quorarium_core::render::charts::client_history::{Drawn, draw, text};
+use quorarium_core::render::{Form, Shape};
+use quorarium_core::session::past::client_history::ClientHistory;
+use quorarium_core::session::reporting::runner::play;
+use quorarium_engine::protocol::command::Reply;
+use quorarium_engine::sim::linearize::{CallRecord, Finding, Verdict, check};
 
 /// A call as the shapes show it, in tenths of a pixel.
 #[derive(Debug)]

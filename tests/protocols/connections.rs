@@ -1,20 +1,20 @@
 //! Connections that break as a whole, disks, the oracle, and reads past the log: with a protocol so small that nothing else
 //! can be meant.
 
-use quorarium::protocol::cluster::{ClientId, Cluster, NodeId};
-use quorarium::protocol::command::{Operation, Origin, Reply};
-use quorarium::protocol::epoch::Epoch;
-use quorarium::protocol::inspect::{Glyph, Inspect, NodeView, Vocabulary};
-use quorarium::protocol::invariant::{Check, Invariant, Witness};
-use quorarium::protocol::options::{OptionKind, OptionSpec, Settings};
-use quorarium::protocol::outbox::{Effect, Outbox, Request, When, WriteId};
-use quorarium::protocol::profile::{Profile, Transport};
-use quorarium::protocol::rule::{Rule, Switch};
-use quorarium::protocol::{Given, LinkState, Message, NodeStatus, Protocol, Stable, Timer};
-use quorarium::sim::action::Action;
-use quorarium::sim::network::Body;
-use quorarium::sim::world::{Setup, World};
-use quorarium::sim::zookeeper_guarantees;
+use quorarium_engine::protocol::cluster::{ClientId, Cluster, NodeId};
+use quorarium_engine::protocol::command::{Operation, Origin, Reply};
+use quorarium_engine::protocol::epoch::Epoch;
+use quorarium_engine::protocol::inspect::{Glyph, Inspect, NodeView, Vocabulary};
+use quorarium_engine::protocol::invariant::{Check, Invariant, Witness};
+use quorarium_engine::protocol::options::{OptionKind, OptionSpec, Settings};
+use quorarium_engine::protocol::outbox::{Effect, Outbox, Request, When, WriteId};
+use quorarium_engine::protocol::profile::{Profile, Transport};
+use quorarium_engine::protocol::rule::{Rule, Switch};
+use quorarium_engine::protocol::{Given, LinkState, Message, NodeStatus, Protocol, Stable, Timer};
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::network::Body;
+use quorarium_engine::sim::world::{Setup, World};
+use quorarium_engine::sim::zookeeper_guarantees;
 
 /// A number for the peer.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -129,7 +129,7 @@ impl<const CONNECTED: bool> Protocol for Talker<CONNECTED> {
     type Ghost = ();
 
     fn start(me: NodeId, disk: Count, out: &mut Outbox<Self>) -> Self {
-        let second = quorarium::protocol::time::Micros::from_millis(1000);
+        let second = quorarium_engine::protocol::time::Micros::from_millis(1000);
         out.set_timer(GiveUp::Peers, second..=second);
         Talker {
             me,
@@ -250,7 +250,7 @@ fn what_is_sent_first_arrives_first() {
 fn what_is_delayed_holds_up_what_is_behind_it() {
     let mut world = connected(false);
     (0..3).for_each(|_| asks(&mut world, A, "x"));
-    does(&mut world, Action::Delay(1, quorarium::protocol::time::Micros::from_millis(20)));
+    does(&mut world, Action::Delay(1, quorarium_engine::protocol::time::Micros::from_millis(20)));
     asks(&mut world, A, "x");
     run_out(&mut world);
     assert_eq!(node::<true>(&world, B).heard, [1, 2, 3, 4]);
@@ -545,7 +545,7 @@ fn a_message_waits_for_every_change_of_its_step() {
 fn a_change_during_a_sync_starts_a_second_one() {
     let mut world = world::<false>(true, &[("disk", "5ms")]);
     asks(&mut world, A, "x");
-    does(&mut world, Action::Wait(quorarium::protocol::time::Micros::from_millis(2)));
+    does(&mut world, Action::Wait(quorarium_engine::protocol::time::Micros::from_millis(2)));
     asks(&mut world, A, "x");
     asks(&mut world, A, "x");
     world.advance(false).unwrap();

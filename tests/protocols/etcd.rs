@@ -1,8 +1,8 @@
 //! etcd as any cluster: what bad input gets, and that links, stills, comparisons and `--json` work on it.
 
-use quorarium::compare::Comparison;
-use quorarium::render::{mermaid, still};
-use quorarium::session::runner::{end_of_scenario, run_scenario};
+use quorarium_core::compare::Comparison;
+use quorarium_core::render::stills::{mermaid, still};
+use quorarium_core::session::reporting::runner::{end_of_scenario, run_scenario};
 
 const SET_UP: &str = "cluster raft 3\nset machine etcd\nkubernetes\ntimeout A\nrun 100ms\n";
 

@@ -3,17 +3,17 @@
 mod curves;
 mod random;
 
-use quorarium::fleet::rules::RULES;
-use quorarium::protocol::rule::Switch;
-use quorarium::protocol::time::Micros;
-use quorarium::render::fleet::{Moment, still};
-use quorarium::scenario::diagnostic::ErrorKind;
-use quorarium::scenario::evaluate::Facts;
-use quorarium::scenario::parse::{parse, parse_statement};
-use quorarium::scenario::statement::Statement;
-use quorarium::session::fleet::FleetSession;
-use quorarium::session::fleet::presets::PRESETS;
-use quorarium::session::warnings::run_fleet;
+use quorarium_core::render::charts::fleet::{Moment, still};
+use quorarium_core::scenario::diagnostic::ErrorKind;
+use quorarium_core::scenario::evaluate::Facts;
+use quorarium_core::scenario::parse::{parse, parse_statement};
+use quorarium_core::scenario::statement::Statement;
+use quorarium_core::session::running::fleet::FleetSession;
+use quorarium_core::session::running::fleet::presets::PRESETS;
+use quorarium_core::session::warnings::run_fleet;
+use quorarium_engine::fleet::rules::RULES;
+use quorarium_engine::protocol::rule::Switch;
+use quorarium_engine::protocol::time::Micros;
 use std::fs;
 
 fn run(text: &str) -> FleetSession {

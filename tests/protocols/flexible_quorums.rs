@@ -1,12 +1,12 @@
 //! Flexible quorums: sizes that intersect are safe, other sizes are not, and the page counts with the configured sizes.
 
 use crate::support::sweep;
-use quorarium::catalog::find_protocol;
-use quorarium::session::open::open_scenario;
-use quorarium::session::runner::run_scenario;
-use quorarium::session::scene::Scene;
-use quorarium::session::warnings::run_fleet;
-use quorarium::sim::swarm::{self, ByHand, Failure, SwarmOptions};
+use quorarium_core::catalog::find_protocol;
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::session::reporting::runner::run_scenario;
+use quorarium_core::session::showing::scene::Scene;
+use quorarium_core::session::warnings::run_fleet;
+use quorarium_engine::sim::swarm::{self, ByHand, Failure, SwarmOptions};
 
 const PROTOCOLS: [&str; 3] = ["paxos", "multi-paxos", "raft"];
 

@@ -1,11 +1,11 @@
 //! Random Byzantine nodes against the protocols that tolerate only crashes.
 
-use quorarium::catalog::find_protocol;
-use quorarium::protocol::erased::AnyProtocol;
-use quorarium::session::runner::{end_of_scenario, run_scenario};
-use quorarium::session::swarm_export::scenario;
-use quorarium::sim::action::Action;
-use quorarium::sim::swarm::{self, Failure, SwarmOptions, shrink};
+use quorarium_core::catalog::find_protocol;
+use quorarium_core::session::exporting::swarm_export::scenario;
+use quorarium_core::session::reporting::runner::{end_of_scenario, run_scenario};
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::swarm::{self, Failure, SwarmOptions, shrink};
 use std::collections::BTreeSet;
 
 fn protocol(name: &str) -> &'static dyn AnyProtocol {

@@ -4,9 +4,9 @@ use crate::support::sweep;
 use proptest::collection::vec;
 use proptest::option::{of, weighted};
 use proptest::prelude::*;
-use quorarium::protocol::cluster::ClientId;
-use quorarium::protocol::command::{Operation, Reply};
-use quorarium::sim::linearize::{CallRecord, Verdict, check};
+use quorarium_engine::protocol::cluster::ClientId;
+use quorarium_engine::protocol::command::{Operation, Reply};
+use quorarium_engine::sim::linearize::{CallRecord, Verdict, check};
 use std::collections::{BTreeMap, BTreeSet};
 
 const BUDGET: u64 = 100_000;

@@ -1,15 +1,16 @@
 //! Every rule that can be switched off is caught when it is: its scenario breaks what the rule protects, and the same
 //! moves with the rule on, up to the first that is not possible, end safe.
 
-use quorarium::catalog;
-use quorarium::protocol::erased::AnyProtocol;
-use quorarium::protocol::profile::Guarantee;
-use quorarium::protocol::rule::{Rule, Switch};
-use quorarium::protocol::value::Value;
-use quorarium::scenario::parse::{parse, parse_statement};
-use quorarium::scenario::statement::{Scenario, Statement};
-use quorarium::session::runner::run_scenario;
-use quorarium::session::{Session, setup};
+use quorarium_core::catalog;
+use quorarium_core::scenario::parse::{parse, parse_statement};
+use quorarium_core::scenario::statement::{Scenario, Statement};
+use quorarium_core::session::Session;
+use quorarium_core::session::opening::setup;
+use quorarium_core::session::reporting::runner::run_scenario;
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::protocol::profile::Guarantee;
+use quorarium_engine::protocol::rule::{Rule, Switch};
+use quorarium_engine::protocol::value::Value;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;

@@ -6,12 +6,12 @@ mod ballots;
 mod harness;
 
 use harness::*;
-use quorarium::protocol::cluster::NodeId;
-use quorarium::protocol::time::Micros;
-use quorarium::protocols::paxos::message::PaxosMessage;
-use quorarium::protocols::paxos::node::PaxosTimer;
-use quorarium::protocols::paxos::rules::*;
-use quorarium::session::runner::run_scenario;
+use quorarium_core::session::reporting::runner::run_scenario;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocols::paxos::message::PaxosMessage;
+use quorarium_engine::protocols::paxos::node::PaxosTimer;
+use quorarium_engine::protocols::paxos::rules::*;
 
 /// §2.2, phase 1(b): what an acceptor answers, by what it has promised and accepted. `n` is asked for.
 #[test]

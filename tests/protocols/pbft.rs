@@ -1,13 +1,13 @@
 //! PBFT: the strength of the random liars, the signatures that a liar cannot forge, what a request costs, and its key moments.
 
-use quorarium::catalog::find_protocol;
-use quorarium::protocol::erased::AnyProtocol;
-use quorarium::protocol::fact::fill;
-use quorarium::session::Session;
-use quorarium::session::runner::end_of_scenario;
-use quorarium::sim::action::Action;
-use quorarium::sim::swarm::schedule::RecordedAction;
-use quorarium::sim::swarm::{self, Failure, SwarmOptions};
+use quorarium_core::catalog::find_protocol;
+use quorarium_core::session::Session;
+use quorarium_core::session::reporting::runner::end_of_scenario;
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::protocol::fact::fill;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::swarm::schedule::RecordedAction;
+use quorarium_engine::sim::swarm::{self, Failure, SwarmOptions};
 
 pub fn pbft() -> &'static dyn AnyProtocol {
     find_protocol("pbft").and_then(|entry| entry.protocol()).unwrap()

@@ -3,10 +3,10 @@
 use crate::protocols::pbft::pbft;
 use crate::support::scenarios::run_inline;
 use crate::support::sweep;
-use quorarium::protocol::cluster::NodeId;
-use quorarium::session::why_not::Subject;
-use quorarium::sim::action::Action;
-use quorarium::sim::swarm::{self, Failure, SwarmOptions};
+use quorarium_core::session::explaining::why_not::Subject;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::swarm::{self, Failure, SwarmOptions};
 use std::collections::BTreeSet;
 
 /// Each number of replicas, with its f and its quorum.

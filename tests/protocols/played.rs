@@ -2,10 +2,10 @@
 
 use crate::protocols::transcripts::writer::Writer;
 use crate::support::files::files_below;
-use quorarium::protocol::rule::Rule;
-use quorarium::scenario::parse::parse;
-use quorarium::session::Session;
-use quorarium::session::runner::play_observed;
+use quorarium_core::scenario::parse::parse;
+use quorarium_core::session::Session;
+use quorarium_core::session::reporting::runner::play_observed;
+use quorarium_engine::protocol::rule::Rule;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::{LazyLock, Mutex};

@@ -1,7 +1,7 @@
 //! The scenarios under `tests/data/scenarios` pass without a warning, and reach every rule.
 
 use crate::protocols::played::RUNS;
-use quorarium::catalog;
+use quorarium_core::catalog;
 use std::collections::BTreeSet;
 
 #[test]

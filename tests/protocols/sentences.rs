@@ -2,10 +2,10 @@
 //! that is cited with it.
 
 use crate::protocols::played::RUNS;
-use quorarium::protocol::fact::{fill, names};
-use quorarium::protocol::rule::Rule;
-use quorarium::protocol::value::Value;
-use quorarium::session::open::open_scenario;
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_engine::protocol::fact::{fill, names};
+use quorarium_engine::protocol::rule::Rule;
+use quorarium_engine::protocol::value::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// True if translations of an earlier wording of the rule's sentences use this fact.

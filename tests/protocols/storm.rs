@@ -4,15 +4,15 @@
 //! `cargo xtask sweep storm --budget 10` tries more of them.
 
 use crate::support::sweep;
-use quorarium::protocol::cluster::{ClientId, NodeId};
-use quorarium::protocol::command::Operation;
-use quorarium::protocol::erased::AnyProtocol;
-use quorarium::protocol::profile::{Guarantee, Workload};
-use quorarium::protocol::time::Micros;
-use quorarium::protocol::value::Value;
-use quorarium::protocols::all_protocols;
-use quorarium::sim::action::Action;
-use quorarium::sim::world::{Setup, World};
+use quorarium_engine::protocol::cluster::{ClientId, NodeId};
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::protocol::profile::{Guarantee, Workload};
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::protocols::all_protocols;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::world::{Setup, World};
 use rand::seq::IndexedRandom;
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;

@@ -1,16 +1,16 @@
 //! The swarm, for as long as a test may take: what it must not find, and what it must.
 
 use crate::support::sweep;
-use quorarium::catalog;
-use quorarium::catalog::find_protocol;
-use quorarium::protocol::erased::AnyProtocol;
-use quorarium::protocol::profile::Workload;
-use quorarium::protocol::rule::{Rule, Switch};
-use quorarium::protocols::ProtocolEntry;
-use quorarium::session::runner::run_scenario;
-use quorarium::session::swarm_export;
-use quorarium::sim::swarm::shrink::shortest;
-use quorarium::sim::swarm::{self, Failure, Finding, Report, SwarmOptions};
+use quorarium_core::catalog;
+use quorarium_core::catalog::find_protocol;
+use quorarium_core::session::exporting::swarm_export;
+use quorarium_core::session::reporting::runner::run_scenario;
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::protocol::profile::Workload;
+use quorarium_engine::protocol::rule::{Rule, Switch};
+use quorarium_engine::protocols::ProtocolEntry;
+use quorarium_engine::sim::swarm::shrink::shortest;
+use quorarium_engine::sim::swarm::{self, Failure, Finding, Report, SwarmOptions};
 
 /// The number of seeds that CI tries. `quorarium swarm raft` tries 2,000.
 const SEEDS: u32 = 50;

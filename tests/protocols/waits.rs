@@ -6,10 +6,10 @@ mod fates;
 mod random;
 mod stuck;
 
-use quorarium::protocol::time::Micros;
-use quorarium::scenario::statement::Statement;
-use quorarium::session::Session;
-use quorarium::session::why_not::Wait;
+use quorarium_core::scenario::statement::Statement;
+use quorarium_core::session::Session;
+use quorarium_core::session::explaining::why_not::Wait;
+use quorarium_engine::protocol::time::Micros;
 
 /// Performs the statements and plays on. Returns true if the wait ends within this many seconds.
 ///

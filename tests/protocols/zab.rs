@@ -9,13 +9,13 @@ mod harness;
 mod moments;
 
 use harness::*;
-use quorarium::protocol::Protocol;
-use quorarium::protocol::cluster::NodeSet;
-use quorarium::protocols::zab::history::Zxid;
-use quorarium::protocols::zab::message::ZabMessage;
-use quorarium::protocols::zab::rules::*;
-use quorarium::protocols::zab::sync_plan::{AvailableLog, Plan, plan};
-use quorarium::protocols::zab::vote::{Notification, ServerState, Vote, agreeing};
+use quorarium_engine::protocol::Protocol;
+use quorarium_engine::protocol::cluster::NodeSet;
+use quorarium_engine::protocols::zab::history::Zxid;
+use quorarium_engine::protocols::zab::message::ZabMessage;
+use quorarium_engine::protocols::zab::rules::*;
+use quorarium_engine::protocols::zab::sync_plan::{AvailableLog, Plan, plan};
+use quorarium_engine::protocols::zab::vote::{Notification, ServerState, Vote, agreeing};
 
 fn planned(window: &[Zxid], disk: &[Zxid], last: Zxid, peer: Zxid) -> Plan {
     plan(&AvailableLog { last, window, disk }, peer)
@@ -65,7 +65,7 @@ fn zb12_the_better_vote() {
     let vote = |leader: u8, zxid: u64, epoch: u64| Vote {
         epoch,
         zxid: z(0, zxid),
-        leader: quorarium::protocol::cluster::NodeId(leader),
+        leader: quorarium_engine::protocol::cluster::NodeId(leader),
     };
     assert!(vote(0, 0, 1) > vote(1, 0, 0));
     assert!(vote(0, 1, 0) > vote(1, 0, 0));
@@ -105,7 +105,7 @@ fn zb16_without_its_disk_a_server_promises_nothing() {
     leader.step(|server, out| server.on_elect(B, out));
     let asks = ZabMessage::FollowerInfo {
         accepted_epoch: 0,
-        of: quorarium::protocols::zab::message::Mode::Paper,
+        of: quorarium_engine::protocols::zab::message::Mode::Paper,
     };
     assert!(leader.hears(A, asks).waits_for_disk(), "so does NEWEPOCH");
     assert_eq!(leader.see("ackEpochs"), "[]", "and the leader does not count itself");
@@ -160,7 +160,7 @@ fn l_1_2_the_most_recent_history() {
     for ((own_epoch, own), (their_epoch, theirs), expected) in rows {
         let mut leader = server(disk(2, own_epoch, own)).go();
         leader.step(|server, out| server.on_elect(B, out));
-        let of = quorarium::protocols::zab::message::Mode::Paper;
+        let of = quorarium_engine::protocols::zab::message::Mode::Paper;
         leader.hears(A, ZabMessage::FollowerInfo { accepted_epoch: 2, of });
         let promise = ZabMessage::AckEpoch {
             current_epoch: Some(their_epoch),
@@ -201,7 +201,7 @@ fn zookeeper_writes_the_history_before_the_epoch() {
     let mut follower = server(disk(3, 1, &[(1, 1)])).set("mode", "zookeeper").slow_disk().go();
     follower.step(|server, out| server.on_elect(A, out));
     follower.hears(A, ZabMessage::Diff { zxid: z(1, 2) });
-    let of = quorarium::protocols::zab::message::Mode::ZooKeeper;
+    let of = quorarium_engine::protocols::zab::message::Mode::ZooKeeper;
     let transaction = history(&[(1, 1), (1, 2)]).get(2).expect("the second").clone();
     follower.hears(A, ZabMessage::Propose { transaction, of });
     follower.hears(A, ZabMessage::Commit { zxid: z(1, 2) });

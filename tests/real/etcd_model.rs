@@ -1,9 +1,9 @@
 //! Our cluster of three members, driven like the real one.
 
 use crate::etcd_cluster::{Name, SERVERS};
-use quorarium::scenario::parse::parse_statement;
-use quorarium::session::Session;
-use quorarium::session::runner::end_of_scenario;
+use quorarium_core::scenario::parse::parse_statement;
+use quorarium_core::session::Session;
+use quorarium_core::session::reporting::runner::end_of_scenario;
 
 pub struct Model(Session);
 

@@ -4,9 +4,9 @@ use crate::support::histories::{
     PORCUPINE, PUBLISHED, Store, WITH_REASONS, calls, random_histories,
 };
 use crate::support::stateright_paxos::{our_count, their_count};
-use quorarium::protocol::command::{Operation, Reply};
-use quorarium::session::client_history::ClientHistory;
-use quorarium::sim::linearize::{CallRecord, Finding};
+use quorarium_core::session::past::client_history::ClientHistory;
+use quorarium_engine::protocol::command::{Operation, Reply};
+use quorarium_engine::sim::linearize::{CallRecord, Finding};
 use stateright::semantics::{ConsistencyTester, LinearizabilityTester, SequentialSpec};
 
 impl SequentialSpec for Store {

@@ -8,9 +8,9 @@ use super::harness::*;
 use proptest::collection::vec;
 use proptest::option::of;
 use proptest::prelude::*;
-use quorarium::protocol::cluster::{NodeId, NodeSet};
-use quorarium::protocol::membership::{AdminRequest, JoinAs};
-use quorarium::protocols::raft::rules::*;
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::membership::{AdminRequest, JoinAs};
+use quorarium_engine::protocols::raft::rules::*;
 use raft::eraftpb::{ConfChangeSingle, ConfChangeType};
 use raft::{Changer, ProgressTracker};
 

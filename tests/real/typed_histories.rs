@@ -4,9 +4,9 @@ use crate::stateright_checkers::stateright_accepts;
 use crate::support::histories::{
     PORCUPINE, PUBLISHED, Store, WITH_REASONS, calls, random_histories,
 };
-use quorarium::ask::history::check;
-use quorarium::protocol::command::{Operation, Reply};
-use quorarium::sim::linearize::CallRecord;
+use quorarium_core::ask::history::check;
+use quorarium_engine::protocol::command::{Operation, Reply};
+use quorarium_engine::sim::linearize::CallRecord;
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
 use std::collections::BTreeSet;

@@ -3,10 +3,10 @@
 
 use crate::shortest;
 use crate::zookeeper_server::Server;
-use quorarium::protocol::value::Value;
-use quorarium::scenario::parse::parse_statement;
-use quorarium::session::Session;
-use quorarium::session::runner::end_of_scenario;
+use quorarium_core::scenario::parse::parse_statement;
+use quorarium_core::session::Session;
+use quorarium_core::session::reporting::runner::end_of_scenario;
+use quorarium_engine::protocol::value::Value;
 use rand::seq::IndexedRandom;
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;

@@ -1,8 +1,8 @@
 //! An operator's request for a chosen node: it reaches that node, and an exported run sends it there again.
 
 use crate::support::scenarios::open;
-use quorarium::session::Session;
-use quorarium::session::open::open_scenario;
+use quorarium_core::session::Session;
+use quorarium_core::session::opening::open::open_scenario;
 
 /// A is a stale leader with the learner F, and B leads a later term.
 const TWO_LEADERS: &str = "cluster raft 5\ntimers manual\ntimeout A\nsettle\nadd F learner\nsettle\n\

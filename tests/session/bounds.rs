@@ -2,15 +2,16 @@
 //! Each is refused in a sentence that says what to write instead.
 
 use crate::support::scenarios::start;
-use quorarium::protocol::erased::AnyProtocol;
-use quorarium::protocol::options::{OptionKind, OptionSpec};
-use quorarium::protocol::profile::Workload;
-use quorarium::protocol::time::Micros;
-use quorarium::protocols;
-use quorarium::scenario::parse::parse_statement;
-use quorarium::session::runner::run_scenario;
-use quorarium::session::{Session, open};
-use quorarium::sim::network;
+use quorarium_core::scenario::parse::parse_statement;
+use quorarium_core::session::Session;
+use quorarium_core::session::opening::open;
+use quorarium_core::session::reporting::runner::run_scenario;
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::protocol::options::{OptionKind, OptionSpec};
+use quorarium_engine::protocol::profile::Workload;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocols;
+use quorarium_engine::sim::network;
 
 /// Carries out a statement; the answer is its refusal, or nothing.
 fn refusal(session: &mut Session, statement: &str) -> String {

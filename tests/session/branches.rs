@@ -2,9 +2,10 @@
 //! whole scenario that does not hold.
 
 use crate::support::scenarios::open;
-use quorarium::presets;
-use quorarium::scenario::parse::{parse, parse_statement};
-use quorarium::session::{Session, open};
+use quorarium_core::presets;
+use quorarium_core::scenario::parse::{parse, parse_statement};
+use quorarium_core::session::Session;
+use quorarium_core::session::opening::open;
 
 fn does(session: &mut Session, text: &str) {
     let statement = parse_statement(text).unwrap_or_else(|fault| panic!("{text}: {fault:?}"));

@@ -2,11 +2,11 @@
 
 use crate::session::suites::without_search;
 use crate::support::sweep;
-use quorarium::custom::NodeCode;
-use quorarium::exercise::catalog::FILES;
-use quorarium::exercise::tester::Tester;
-use quorarium::lesson::Exercise;
-use quorarium::lesson::collection::{Collection, File, assemble};
+use quorarium_core::custom::NodeCode;
+use quorarium_core::exercise::catalog::FILES;
+use quorarium_core::exercise::tester::Tester;
+use quorarium_core::lesson::collection::{Collection, File, assemble};
+use quorarium_core::lesson::exercise::Exercise;
 
 /// The title of the only bug that violates liveness rather than safety.
 pub const LIVENESS: &str = "Raft: a majority that elects no leader";

@@ -1,11 +1,12 @@
 //! Byzantine nodes: their statements, their menus, and what their lies do to the honest nodes.
 
 use crate::support::scenarios::run;
-use quorarium::render::Frame;
-use quorarium::render::layout::Beside;
-use quorarium::render::stage::{self, Seen, StageParams};
-use quorarium::session::json;
-use quorarium::session::runner::end_of_scenario;
+use quorarium_core::render::Frame;
+use quorarium_core::render::layouts::stage;
+use quorarium_core::render::parts::layout::Beside;
+use quorarium_core::render::parts::viewpoint::{Seen, StageParams};
+use quorarium_core::session::reporting::json;
+use quorarium_core::session::reporting::runner::end_of_scenario;
 
 const MANUAL: &str = "timers manual\nnetwork manual";
 

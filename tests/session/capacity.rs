@@ -1,9 +1,9 @@
 //! A lab can reopen every run that it lets a reader make.
 
-use quorarium::scenario::parse::parse_statement;
-use quorarium::session::Session;
-use quorarium::session::capacity::full_notice;
-use quorarium::session::open::open_with_capacity;
+use quorarium_core::scenario::parse::parse_statement;
+use quorarium_core::session::Session;
+use quorarium_core::session::opening::open::open_with_capacity;
+use quorarium_core::session::running::capacity::full_notice;
 
 const CAPACITY: u64 = 1_000;
 

@@ -1,9 +1,9 @@
 //! The colors of terms, epochs and ballots: rivals differ, and a color never changes.
 
 use crate::support::scenarios::open;
-use quorarium::protocol::epoch::Epoch;
-use quorarium::session::Session;
-use quorarium::session::scene::Scene;
+use quorarium_core::session::Session;
+use quorarium_core::session::showing::scene::Scene;
+use quorarium_engine::protocol::epoch::Epoch;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The epochs of the nodes, of their logs and of the messages in flight.

@@ -1,7 +1,7 @@
 //! The text that describes the picture of a quorum register or of a transaction.
 
-use quorarium::render::stage;
-use quorarium::session::open::open_scenario;
+use quorarium_core::render::layouts::stage;
+use quorarium_core::session::opening::open::open_scenario;
 
 fn described(text: &str) -> String {
     let scene = open_scenario(text).unwrap().session.scene();

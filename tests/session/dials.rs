@@ -1,11 +1,11 @@
 //! The dials: their positions, and what they do to five nodes.
 
 use crate::support::scenarios::open_inline;
-use quorarium::catalog::entries;
-use quorarium::protocol::dials::Dial;
-use quorarium::protocol::time::Micros;
-use quorarium::session::Session;
-use quorarium::session::why_not::{Failures, StallWatch, Subject};
+use quorarium_core::catalog::entries;
+use quorarium_core::session::Session;
+use quorarium_core::session::explaining::why_not::{Failures, StallWatch, Subject};
+use quorarium_engine::protocol::dials::Dial;
+use quorarium_engine::protocol::time::Micros;
 
 const WITH_LEADERS: [&str; 3] = ["raft", "multi-paxos", "zab"];
 

@@ -3,10 +3,10 @@
 mod removal;
 
 use crate::support::scenarios::{manual_figures, open, open_inline, try_open};
-use quorarium::language::{fill_in, in_english};
-use quorarium::presets;
-use quorarium::scenario::drawing::PictureKind::{Full, Plain, SpaceTime};
-use quorarium::session::open::open_scenario;
+use quorarium_core::presets;
+use quorarium_core::scenario::drawing::PictureKind::{Full, Plain, SpaceTime};
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_engine::translation::{fill as fill_in, in_english};
 
 #[test]
 fn each_error_names_its_line_and_an_accepted_form() {

@@ -1,11 +1,11 @@
 //! The studio's form: what it records, and what it does with a wrong entry.
 
 use crate::support::scenarios::open;
-use quorarium::scenario::drawing::PictureKind;
-use quorarium::scenario::picture_parts::Part;
-use quorarium::session::open::open_scenario;
-use quorarium::session::picture_form::examples::EXAMPLES;
-use quorarium::session::picture_form::{Field, PictureForm};
+use quorarium_core::scenario::drawing::PictureKind;
+use quorarium_core::scenario::picture_parts::Part;
+use quorarium_core::session::editing::picture_form::examples::EXAMPLES;
+use quorarium_core::session::editing::picture_form::{Field, PictureForm};
+use quorarium_core::session::opening::open::open_scenario;
 
 fn form_of(text: &str) -> PictureForm {
     PictureForm::read(text, &open(text)).unwrap()
@@ -80,7 +80,7 @@ fn a_fault_is_recorded_without_a_request_and_for_any_size() {
 
 #[test]
 fn every_protocol_starts_ready_at_every_size_and_records_a_crash_and_a_restart() {
-    for entry in quorarium::catalog::entries() {
+    for entry in quorarium_core::catalog::entries() {
         let fresh = PictureForm::new(entry.name).unwrap();
         for size in &fresh.sizes {
             let mut form = fresh.clone();

@@ -5,13 +5,13 @@ use crate::support::sweep;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
-use quorarium::protocols;
-use quorarium::scenario::condition::Condition;
-use quorarium::scenario::diagnostic::{Diagnostic, ErrorKind};
-use quorarium::scenario::parse::parse_statement;
-use quorarium::session::Session;
-use quorarium::session::runner::run_scenario;
-use quorarium::sim::world::check_setting;
+use quorarium_core::scenario::condition::Condition;
+use quorarium_core::scenario::diagnostic::{Diagnostic, ErrorKind};
+use quorarium_core::scenario::parse::parse_statement;
+use quorarium_core::session::Session;
+use quorarium_core::session::reporting::runner::run_scenario;
+use quorarium_engine::protocols;
+use quorarium_engine::sim::world::check_setting;
 use std::collections::BTreeMap;
 
 fn perform(session: &mut Session, text: &str) -> Result<(), Diagnostic> {
@@ -35,7 +35,7 @@ fn set_up() -> impl Strategy<Value = String> {
     ]);
     (select(names), 2..5_u8, any::<u32>(), vec(lines, 0..4)).prop_map(
         |(name, size, seed, lines)| {
-            let kind = quorarium::catalog::find_protocol(name).unwrap().protocol().unwrap();
+            let kind = quorarium_core::catalog::find_protocol(name).unwrap().protocol().unwrap();
             let size = kind.refusals().fitting_size(size);
             let is_possible = |line: &&str| match line.split(' ').collect::<Vec<_>>()[..] {
                 ["set", option, value] => check_setting(kind, &[], option, value).is_ok(),

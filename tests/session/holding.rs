@@ -1,8 +1,8 @@
 //! A held message stays in flight until it is released.
 
-use quorarium::scenario::parse::parse_statement;
-use quorarium::session::Session;
-use quorarium::session::runner::end_of_scenario;
+use quorarium_core::scenario::parse::parse_statement;
+use quorarium_core::session::Session;
+use quorarium_core::session::reporting::runner::end_of_scenario;
 
 fn played(text: &str) -> Session {
     end_of_scenario(text, "test").expect("its expectations hold")

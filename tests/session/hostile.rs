@@ -3,14 +3,14 @@
 
 use crate::support::noise::{FRAME, HOSTILE, LINK, Noise, PLACES};
 use crate::support::sweep;
-use quorarium::link::route::Route;
-use quorarium::link::{LINK_MAX, Link, View};
-use quorarium::presets::PRESETS;
-use quorarium::scenario::parse::{parse, parse_statement};
-use quorarium::session::open;
 use quorarium::web::embed::command::{EmbedCommand, Field, read};
 use quorarium::web::embed::options::{Options, Subject};
-use quorarium::web::studio::spec::Spec;
+use quorarium::web::embed::spec::Spec;
+use quorarium_core::link::route::Route;
+use quorarium_core::link::{LINK_MAX, Link, View};
+use quorarium_core::presets::PRESETS;
+use quorarium_core::scenario::parse::{parse, parse_statement};
+use quorarium_core::session::opening::open;
 
 /// The number of links, of frames and of messages for each unit of the budget.
 const INPUTS: u32 = 8_000;

@@ -12,9 +12,9 @@
 //! ```
 
 use crate::support::scenarios::run;
-use quorarium::presets::PRESETS;
-use quorarium::render::mermaid;
-use quorarium::sim::event::EventKind;
+use quorarium_core::presets::PRESETS;
+use quorarium_core::render::stills::mermaid;
+use quorarium_engine::sim::event::EventKind;
 use std::collections::BTreeSet;
 
 /// A line, read.

@@ -12,9 +12,9 @@ mod replica_values;
 mod shipped_states;
 
 use crate::support::scenarios::open;
-use quorarium::scenario::parse::{parse, parse_statement};
-use quorarium::session::Session;
-use quorarium::session::runner::run_scenario;
+use quorarium_core::scenario::parse::{parse, parse_statement};
+use quorarium_core::session::Session;
+use quorarium_core::session::reporting::runner::run_scenario;
 
 /// A scenario with a `given` line for each part of a list.
 fn scenario(cluster: &str, given: &str) -> String {

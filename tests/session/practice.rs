@@ -9,11 +9,11 @@ mod transactions;
 mod zab;
 
 use crate::support::sweep;
-use quorarium::practice::problem::{Figure, Part, Problem};
-use quorarium::practice::{families, find_family};
-use quorarium::protocol::digest::Digest;
-use quorarium::session::Session;
-use quorarium::session::runner::end_of_scenario;
+use quorarium_core::practice::problem::{Figure, Part, Problem};
+use quorarium_core::practice::{families, find_family};
+use quorarium_core::session::Session;
+use quorarium_core::session::reporting::runner::end_of_scenario;
+use quorarium_engine::protocol::digest::Digest;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A second, independent solver for one family.
@@ -176,6 +176,6 @@ fn every_family_has_its_own_id_and_names_a_lesson() {
     for family in families() {
         let front_matter = format!("\nid = \"{}\"\n", family.lesson);
         let is_its_lesson = |(_, text): &(&str, &str)| text.contains(&front_matter);
-        assert!(quorarium::lesson::course::FILES.iter().any(is_its_lesson), "{}", family.id);
+        assert!(quorarium_core::lesson::course::FILES.iter().any(is_its_lesson), "{}", family.id);
     }
 }

@@ -3,13 +3,14 @@
 use crate::support::noise::Noise;
 use crate::support::scenarios::run;
 use crate::support::sweep;
-use quorarium::render::Frame;
-use quorarium::render::layout::Beside;
-use quorarium::render::stage::{self, Seen, StageParams};
-use quorarium::scenario::parse::parse;
-use quorarium::session::Session;
-use quorarium::session::open::open_scenario;
-use quorarium::session::runner::run_scenario;
+use quorarium_core::render::Frame;
+use quorarium_core::render::layouts::stage;
+use quorarium_core::render::parts::layout::Beside;
+use quorarium_core::render::parts::viewpoint::{Seen, StageParams};
+use quorarium_core::scenario::parse::parse;
+use quorarium_core::session::Session;
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::session::reporting::runner::run_scenario;
 
 /// A is the leader, and every node knows that x = 1 is committed.
 fn after_a_write(machine: &str, rest: &str) -> String {

@@ -1,7 +1,7 @@
 //! Input that makes no sense for the quorum register, two-phase commit or PBFT is refused, with the reason.
 
-use quorarium::session::open::open_scenario;
-use quorarium::session::runner::run_scenario;
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::session::reporting::runner::run_scenario;
 
 /// A scenario whose last line is refused, and words from the error.
 const REFUSED: &[(&str, &str)] = &[

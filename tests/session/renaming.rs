@@ -1,7 +1,7 @@
 //! Renaming a branch changes only its name in a typed text.
 
-use quorarium::session::open::open_scenario;
-use quorarium::session::reader::READER;
+use quorarium_core::session::editing::reader::READER;
+use quorarium_core::session::opening::open::open_scenario;
 
 const START: &str = "# The old way\ncluster raft 3\ntimeout A\nsettle\nexpect leader = A\n";
 

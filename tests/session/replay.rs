@@ -4,13 +4,14 @@
 //! `tests/browser/replay.rs` presses the controls themselves.
 
 use crate::support::sweep;
-use quorarium::link::Link;
-use quorarium::protocol::options::OptionKind;
-use quorarium::session::scene::Scene;
 use quorarium::web::action::{UiAction, fill};
 use quorarium::web::lab::state::sharing::ScenarioText;
-use quorarium::web::lab::state::{LabState, SEED, fresh_text, open_session};
-use quorarium::{catalog, presets};
+use quorarium::web::lab::state::{LabState, fresh_text, open_session};
+use quorarium_core::link::Link;
+use quorarium_core::session::editing::reader::SEED;
+use quorarium_core::session::showing::scene::Scene;
+use quorarium_core::{catalog, presets};
+use quorarium_engine::protocol::options::OptionKind;
 use rand::seq::IndexedRandom;
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;

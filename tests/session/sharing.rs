@@ -1,12 +1,12 @@
 //! What the page does with links, files, lines and words, without a browser.
 
-use quorarium::link::{Link, Source};
-use quorarium::presets;
-use quorarium::session::open;
 use quorarium::web::action::UiAction;
 use quorarium::web::lab::state::sharing::{BrowserEffect, ScenarioText};
 use quorarium::web::lab::state::story::StoryTab;
 use quorarium::web::lab::state::{LabState, open_session};
+use quorarium_core::link::{Link, Source};
+use quorarium_core::presets;
+use quorarium_core::session::opening::open;
 
 const SET_UP: &str = "cluster raft 5\nseed 7\n";
 

@@ -2,14 +2,14 @@
 
 use crate::support::sweep;
 use proptest::prelude::*;
-use quorarium::experiment::Experiment;
-use quorarium::experiment::measurement::{Measurement, Point};
-use quorarium::experiment::strip::Strip;
-use quorarium::render::Frame;
-use quorarium::scenario::parse::parse;
-use quorarium::session::open::{STEPS_MAX, open_within};
-use quorarium::session::runner::run_scenario;
-use quorarium::sim::random::{Source, Streams};
+use quorarium_core::experiment::Experiment;
+use quorarium_core::experiment::measurement::{Measurement, Point};
+use quorarium_core::experiment::strip::Strip;
+use quorarium_core::render::Frame;
+use quorarium_core::scenario::parse::parse;
+use quorarium_core::session::opening::open::{STEPS_MAX, open_within};
+use quorarium_core::session::reporting::runner::run_scenario;
+use quorarium_engine::sim::random::{Source, Streams};
 
 /// The seed's cluster: a round trip and a sync of 1 ms each.
 const SEED: &str = "cluster raft 3\nset latency 0.5ms\nset disk 1ms\n";

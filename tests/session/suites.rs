@@ -4,13 +4,13 @@
 
 use crate::session::bugs::{LIVENESS, bugs, built_in};
 use crate::support::sweep;
-use quorarium::custom::NodeCode;
-use quorarium::exercise::plan::Plan;
-use quorarium::exercise::report::Report;
-use quorarium::exercise::script::{Ending, play};
-use quorarium::exercise::suites::Suites;
-use quorarium::exercise::tester::Tester;
-use quorarium::lesson::check::check;
+use quorarium_core::custom::NodeCode;
+use quorarium_core::exercise::plan::Plan;
+use quorarium_core::exercise::report::Report;
+use quorarium_core::exercise::script::{Ending, play};
+use quorarium_core::exercise::suites::Suites;
+use quorarium_core::exercise::tester::Tester;
+use quorarium_core::lesson::check::check;
 use std::fs;
 use std::path::Path;
 

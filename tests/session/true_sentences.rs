@@ -1,10 +1,9 @@
 //! Sentences in the unusual cases of their rules: lies, lost disks, restarts and rules that are off.
 
-use crate::support::scenarios::open_inline;
-use crate::support::scenarios::run_inline;
-use quorarium::lesson::player::perform;
-use quorarium::session::Session;
-use quorarium::session::runner::run_scenario;
+use crate::support::scenarios::{open_inline, run_inline};
+use quorarium_core::lesson::player::perform;
+use quorarium_core::session::Session;
+use quorarium_core::session::reporting::runner::run_scenario;
 
 #[test]
 fn a_step_says_only_what_holds_in_its_case() {

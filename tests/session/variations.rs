@@ -2,13 +2,13 @@
 
 use crate::session::suites::without_search;
 use crate::support::sweep;
-use quorarium::custom::{NodeCode, RUNS_WITHOUT_ERROR};
-use quorarium::exercise::failed::Failed;
-use quorarium::exercise::plan::Plan;
-use quorarium::exercise::report::Report;
-use quorarium::exercise::script::{Ending, play};
-use quorarium::exercise::suites::Suites;
-use quorarium::exercise::tester::Tester;
+use quorarium_core::custom::{NodeCode, RUNS_WITHOUT_ERROR};
+use quorarium_core::exercise::failed::Failed;
+use quorarium_core::exercise::plan::Plan;
+use quorarium_core::exercise::report::Report;
+use quorarium_core::exercise::script::{Ending, play};
+use quorarium_core::exercise::suites::Suites;
+use quorarium_core::exercise::tester::Tester;
 use serde::Deserialize;
 use std::fs;
 

@@ -1,10 +1,11 @@
 //! The lab and Multi-Raft treat waits, watchers and goals alike.
 
-use quorarium::scenario::diagnostic::ErrorKind;
-use quorarium::scenario::parse::{parse, parse_statement};
-use quorarium::session::fleet::FleetSession;
-use quorarium::session::runner::run_scenario;
-use quorarium::session::{Session, Simulation};
+use quorarium_core::scenario::diagnostic::ErrorKind;
+use quorarium_core::scenario::parse::{parse, parse_statement};
+use quorarium_core::session::Session;
+use quorarium_core::session::reporting::runner::run_scenario;
+use quorarium_core::session::running::fleet::FleetSession;
+use quorarium_core::session::running::simulation::Simulation;
 
 fn both() -> [Box<dyn Simulation>; 2] {
     let lab = Session::open(&parse("cluster raft 3").unwrap());
@@ -87,10 +88,11 @@ fn a_goal_stays_reached_after_it_has_held_once() {
 #[test]
 #[ignore = "a sweep: cargo xtask sweep"]
 fn a_condition_on_a_part_of_a_list_agrees_with_the_whole_list() {
-    use quorarium::protocol::value::Value;
-    use quorarium::scenario::condition::{Condition, Expr};
-    for preset in quorarium::presets::PRESETS.iter().filter(|it| it.protocol != "paxos") {
-        let mut session = quorarium::session::open::open_scenario(preset.text).unwrap().session;
+    use quorarium_core::scenario::condition::{Condition, Expr};
+    use quorarium_engine::protocol::value::Value;
+    for preset in quorarium_core::presets::PRESETS.iter().filter(|it| it.protocol != "paxos") {
+        let mut session =
+            quorarium_core::session::opening::open::open_scenario(preset.text).unwrap().session;
         let steps = (0..=session.last_step()).step_by(1 + session.last_step() as usize / 12);
         let mut seen = std::collections::BTreeSet::new();
         for step in steps.clone().chain(steps) {

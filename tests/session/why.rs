@@ -4,12 +4,13 @@ use crate::support::scenarios::replay;
 use crate::support::sweep;
 use proptest::prelude::*;
 use proptest::sample::select;
-use quorarium::protocol::profile::Transport;
-use quorarium::protocols;
-use quorarium::scenario::parse::parse;
-use quorarium::session::why::{About, Quorum, Why};
-use quorarium::session::{Session, setup};
-use quorarium::sim::trace::Sentence;
+use quorarium_core::scenario::parse::parse;
+use quorarium_core::session::Session;
+use quorarium_core::session::explaining::why::{About, Quorum, Why};
+use quorarium_core::session::opening::setup;
+use quorarium_engine::protocol::profile::Transport;
+use quorarium_engine::protocols;
+use quorarium_engine::sim::trace::Sentence;
 
 /// The reasons as text: a line each, indented by how far they are.
 fn told(why: &Why) -> String {

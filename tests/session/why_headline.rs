@@ -1,11 +1,11 @@
 //! Why? explains the headline: which step it picks, which sentence comes first, and which causes it lists.
 
 use crate::support::scenarios::open_inline;
-use quorarium::presets::{self, PRESETS};
-use quorarium::session::Session;
-use quorarium::session::open::open_scenario;
-use quorarium::session::why::{About, Why};
-use quorarium::sim::event::EventKind;
+use quorarium_core::presets::{self, PRESETS};
+use quorarium_core::session::Session;
+use quorarium_core::session::explaining::why::{About, Why};
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_engine::sim::event::EventKind;
 
 /// Only A and B have the committed entry x=1, and A is down.
 const LAST_REPLICA: &str = "raft 3; timers manual; network manual; timeout A; settle; isolate C; request x=1; settle; crash A";

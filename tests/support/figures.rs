@@ -1,8 +1,8 @@
 //! Random scenarios with a plain picture. The browser's tests use them too.
 
 use super::dice::Dice;
-use quorarium::catalog;
-use quorarium::session::open::open_scenario;
+use quorarium_core::catalog;
+use quorarium_core::session::opening::open::open_scenario;
 
 /// A story of any protocol, with up to nine nodes, three groups and the longest names. It is `None` if the protocol rejects
 /// the cluster's size.

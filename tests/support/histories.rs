@@ -6,9 +6,9 @@ use proptest::option::{of, weighted};
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
-use quorarium::protocol::cluster::ClientId;
-use quorarium::protocol::command::{Operation, Reply};
-use quorarium::sim::linearize::CallRecord;
+use quorarium_engine::protocol::cluster::ClientId;
+use quorarium_engine::protocol::command::{Operation, Reply};
+use quorarium_engine::sim::linearize::CallRecord;
 use std::collections::BTreeMap;
 
 /// `TestRegisterModel` and `TestZeroDuration` in Porcupine's `porcupine_test.go` at 012101c. The former takes its histories

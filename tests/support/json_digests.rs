@@ -1,7 +1,7 @@
 //! Scenarios whose `--json` must be the same, byte for byte, natively and in Chromium.
 
-use quorarium::protocol::digest::Digest;
-use quorarium::session::json::run_to_json;
+use quorarium_core::session::reporting::json::run_to_json;
+use quorarium_engine::protocol::digest::Digest;
 
 macro_rules! cases {
     ($($name:literal),* $(,)?) => {

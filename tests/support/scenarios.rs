@@ -1,9 +1,10 @@
 //! The ways in which tests get a session from a scenario's text.
 
-use quorarium::scenario::parse::parse;
-use quorarium::session::open::open_scenario;
-use quorarium::session::runner::end_of_scenario;
-use quorarium::session::{Session, setup};
+use quorarium_core::scenario::parse::parse;
+use quorarium_core::session::Session;
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::session::opening::setup;
+use quorarium_core::session::reporting::runner::end_of_scenario;
 
 /// Opens a scenario as a lab does. Every statement must succeed.
 #[track_caller]

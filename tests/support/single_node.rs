@@ -2,16 +2,16 @@
 //!
 //! Each protocol's `harness` adds the messages that its nodes receive.
 
-use quorarium::protocol::clock::Clock;
-use quorarium::protocol::cluster::{Cluster, NodeId};
-use quorarium::protocol::fact::Citation;
-use quorarium::protocol::inspect::{Inspect, Variable};
-use quorarium::protocol::options::Settings;
-use quorarium::protocol::outbox::{Effect, Environment, Outbox, Request, When, WriteId};
-use quorarium::protocol::rule::Rule;
-use quorarium::protocol::time::Micros;
-use quorarium::protocol::{Protocol, Stable, Timer};
-use quorarium::sim::network;
+use quorarium_engine::protocol::clock::Clock;
+use quorarium_engine::protocol::cluster::{Cluster, NodeId};
+use quorarium_engine::protocol::fact::Citation;
+use quorarium_engine::protocol::inspect::{Inspect, Variable};
+use quorarium_engine::protocol::options::Settings;
+use quorarium_engine::protocol::outbox::{Effect, Environment, Outbox, Request, When, WriteId};
+use quorarium_engine::protocol::rule::Rule;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::{Protocol, Stable, Timer};
+use quorarium_engine::sim::network;
 use std::collections::BTreeMap;
 use std::marker::PhantomData;
 use std::ops::RangeInclusive;

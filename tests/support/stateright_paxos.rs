@@ -2,21 +2,19 @@
 //! then read. Both drive the one [`Server`] below; the clients and their history are each checker's own. Neither tests
 //! linearizability, which would slow Stateright down. They check only that reads return the same value.
 
-use quorarium::protocol::Given;
-use quorarium::protocol::NodeStatus;
-use quorarium::protocol::cluster::{Cluster, NodeId};
-use quorarium::protocol::digest::Digest;
-use quorarium::protocol::epoch::Epoch;
-use quorarium::protocol::inspect::{Inspect, NodeView};
-use quorarium::protocol::invariant::{Check, Invariant, Witness};
-use quorarium::protocol::outbox::{Outbox, Request, WriteId};
-use quorarium::protocol::profile::Profile;
-use quorarium::protocol::theory::{Explorable, Theory};
-use quorarium::protocol::{Message, Protocol, Stable};
-use quorarium::protocols::register::node::NoTimer;
-use quorarium::sim::explore::{Bounds, End, Limits, Question, Search};
-use quorarium::sim::swarm::Failure;
-use quorarium::sim::world::{Setup, World};
+use quorarium_engine::protocol::cluster::{Cluster, NodeId};
+use quorarium_engine::protocol::digest::Digest;
+use quorarium_engine::protocol::epoch::Epoch;
+use quorarium_engine::protocol::inspect::{Inspect, NodeView};
+use quorarium_engine::protocol::invariant::{Check, Invariant, Witness};
+use quorarium_engine::protocol::outbox::{Outbox, Request, WriteId};
+use quorarium_engine::protocol::profile::Profile;
+use quorarium_engine::protocol::theory::{Explorable, Theory};
+use quorarium_engine::protocol::{Given, Message, NodeStatus, Protocol, Stable};
+use quorarium_engine::protocols::register::node::NoTimer;
+use quorarium_engine::sim::explore::{Bounds, End, Limits, Question, Search};
+use quorarium_engine::sim::swarm::Failure;
+use quorarium_engine::sim::world::{Setup, World};
 use stateright::actor::register::{RegisterActor, RegisterMsg};
 use stateright::actor::{Actor, ActorModel, Id, Network, Out};
 use stateright::semantics::{LinearizabilityTester, register::Register};

@@ -2,7 +2,7 @@
 //! reads a fact from the protocol's profile instead, so that a new protocol needs no special case.
 
 use super::source::sources;
-use quorarium::catalog;
+use quorarium_core::catalog;
 
 /// The beginnings of the paths that may name a protocol in a condition.
 const EXEMPT: &[&str] = &[

@@ -79,7 +79,7 @@ fn a_misleading_line_fails_every_command_that_gives_a_result() {
         assert_fails(&["check", &page], 1, &place);
         assert_fails(&["stills", &page, &out], 1, &place);
 
-        let opened = quorarium::session::open::open_scenario(&text).unwrap();
+        let opened = quorarium_core::session::opening::open::open_scenario(&text).unwrap();
         assert_eq!(opened.problems, [], "what is stored still plays");
     }
 }

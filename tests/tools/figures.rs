@@ -1,10 +1,10 @@
 //! `quorarium check` finds the errors in the figures of an author's pages.
 
 use crate::support::program::{folder, quorarium, written};
-use quorarium::link::Link;
 use quorarium::web::embed::options::{Controls, Panel, Theme};
 use quorarium::web::embed::snippets::{Content, Snippet, Tool};
 use quorarium::web::embed::spec::Spec;
+use quorarium_core::link::Link;
 
 const GOOD: &str = "```quorarium\ncluster raft 3\ntimeout A\n```\n";
 

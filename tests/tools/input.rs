@@ -17,7 +17,7 @@ mod typed;
 mod warnings;
 mod words;
 
-use quorarium::session::runner::run_scenario;
+use quorarium_core::session::reporting::runner::run_scenario;
 
 /// Files as people saved them. `X.clean.scenario` is the clean twin of `X.scenario`.
 const CASES: &str = "tests/data/input";

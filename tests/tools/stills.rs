@@ -1,9 +1,11 @@
 //! Stills look right outside a browser. resvg, which draws the PNGs, stands in for Inkscape and librsvg: like them, it
 //! draws `var()` as black.
 
-use quorarium::presets::PRESETS;
-use quorarium::render::{Form, Frame, Point, Shape, px, still, svg};
-use quorarium::session::runner::end_of_scenario;
+use quorarium_core::presets::PRESETS;
+use quorarium_core::render::markup::svg;
+use quorarium_core::render::stills::still;
+use quorarium_core::render::{Form, Frame, Point, Shape, px};
+use quorarium_core::session::reporting::runner::end_of_scenario;
 use resvg::tiny_skia::Pixmap;
 use std::collections::BTreeMap;
 use std::process::{Command, Output};

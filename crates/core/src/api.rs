@@ -5,7 +5,7 @@
 
 pub mod lists;
 
-pub use crate::session::warnings::Warning;
+use crate::session::warnings::Warning;
 
 use crate::link::TEXT_MAX;
 use crate::presets;

@@ -4,18 +4,18 @@ pub mod about;
 pub mod custom;
 pub mod words;
 
-pub use custom::is_custom;
+use custom::is_custom;
 
-use crate::protocol::Message;
-use crate::protocol::about::About;
-use crate::protocol::erased::AnyProtocol;
-use crate::protocol::profile::Profile;
-use crate::protocol::rule::Rule;
-use crate::protocols::{Fetched, Missing, PROTOCOLS, ProtocolEntry};
 use crate::services::contract::Service;
 use crate::services::etcd::Etcd;
 use crate::services::layer::Layer;
 use crate::services::zookeeper::ZooKeeper;
+use quorarium_engine::protocol::Message;
+use quorarium_engine::protocol::about::About;
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::protocol::profile::Profile;
+use quorarium_engine::protocol::rule::Rule;
+use quorarium_engine::protocols::{Fetched, Missing, PROTOCOLS, ProtocolEntry};
 
 /// The entry of a service, whose code comes in a file of this name, after that of its protocol.
 macro_rules! service {

@@ -1,10 +1,10 @@
 //! The chunk `scenarios`, which holds what a new lab does not need: the parser, conditions and the
 //! checks of `given` lines.
 
-use crate::protocol::deferred::Deferred;
-use crate::protocols::{self, Missing};
 use crate::scenario::evaluate;
 use crate::session::editing::reader;
+use quorarium_engine::protocol::deferred::Deferred;
+use quorarium_engine::protocols::{self, Missing};
 
 /// It is provided once the chunk itself has arrived, and not by [`include_parser`].
 static WHOLE_CHUNK: Deferred<()> = Deferred::new(());

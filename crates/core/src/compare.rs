@@ -33,13 +33,10 @@ pub mod uptime;
 
 pub use presets::{COMPARISONS, ComparisonPreset, find_comparison};
 
-use crate::language::{lookup, tr};
-use crate::protocol::command::written;
-use crate::protocol::time::Micros;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse;
 use crate::scenario::phrase::{Answer, NodeVerb};
-use crate::scenario::statement::{AnnotationKind, Scenario, Statement};
+use crate::scenario::statement::{Scenario, Statement};
 use crate::scenario::vocabulary::{Introduced, Vocabulary};
 use crate::session::Session;
 use crate::session::opening::setup;
@@ -47,8 +44,11 @@ use crate::session::past::command_outcome::CommandOutcome;
 use crate::session::past::cost::Cost;
 use crate::session::past::leadership::{Leadership, leaderships};
 use crate::session::warnings::{Linter, in_order, inputs::Inputs};
-use crate::sim::history::Record;
 use column::Column;
+use quorarium_engine::protocol::command::written;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::sim::history::{AnnotationKind, Record};
+use quorarium_engine::translation::{lookup, tr};
 
 /// The maximum number of columns, which is as many as fit side by side.
 pub const COLUMNS_MAX: usize = 3;

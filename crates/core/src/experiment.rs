@@ -20,14 +20,14 @@ pub mod run;
 pub mod still;
 pub mod strip;
 
-use crate::language::{lookup, msg, tr};
-use crate::protocol::time::Micros;
-use crate::protocol::value::grouped;
 use crate::scenario::parse::first_word;
 use crate::scenario::phrase::LocalOption;
 use crate::scenario::statement::{Scenario, Statement};
 use crate::scenario::word::{Word, worded};
-use crate::sim::local::Region;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::value::grouped;
+use quorarium_engine::sim::local::Region;
+use quorarium_engine::translation::{lookup, msg, tr};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::ops::RangeInclusive;

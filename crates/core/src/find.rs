@@ -18,11 +18,11 @@ pub mod undecided;
 pub use guesses::Credit;
 
 use crate::catalog::{self, about, find_protocol, own_rules};
-use crate::protocol::about::{RuleRow, safety_rule};
-use crate::protocol::erased::AnyProtocol;
-use crate::protocol::invariant;
-use crate::protocol::rule::{Rule, Switch};
-use crate::sim::swarm::{ByHand, Failure};
+use quorarium_engine::protocol::about::{RuleRow, safety_rule};
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::protocol::invariant;
+use quorarium_engine::protocol::rule::{Rule, Switch};
+use quorarium_engine::sim::swarm::{ByHand, Failure};
 
 /// The name of the adversary's page, which takes the position of a protocol's name in the URL.
 pub const ADVERSARY: &str = "adversary";

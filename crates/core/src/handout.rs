@@ -8,7 +8,6 @@ pub mod images;
 mod picture;
 
 use self::picture::Figures;
-use crate::language::{lookup, tr};
 use crate::live::style_sheets;
 use crate::scenario::subject::Subject;
 use crate::session::Session;
@@ -16,6 +15,7 @@ use crate::session::past::bookmark::Bookmark;
 use crate::session::past::stops::Stop;
 use crate::session::past::story_order::StoryStop;
 use crate::text::escaped;
+use quorarium_engine::translation::{lookup, tr};
 
 /// The styles of [`Handout::html`], beyond those of the pictures.
 pub const STYLE: &str = style_sheets!("handout.css");

@@ -13,12 +13,8 @@ mod renamed;
 #[cfg(not(target_arch = "wasm32"))]
 mod table;
 
-pub use quorarium_engine::translation::fill as fill_in;
-pub use quorarium_engine::translation::{
-    DisplayNames, NameScope, displayed, in_english, is_translating, lookup, msg, tr,
-};
+use quorarium_engine::translation::{FIND, Find, is_translating};
 
-use quorarium_engine::translation::{FIND, Find};
 use std::cell::Cell;
 
 /// The language of the code.

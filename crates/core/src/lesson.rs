@@ -35,8 +35,8 @@ pub mod solution;
 mod style;
 
 pub use control::Control;
-pub use exercise::Exercise;
-pub use overview::Overview;
+use exercise::Exercise;
+use overview::Overview;
 pub use picture::Picture;
 pub use slider::{Slider, SliderValue};
 pub use style::Layout;

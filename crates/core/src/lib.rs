@@ -41,9 +41,6 @@ pub mod summaries;
 pub mod text;
 pub mod trace;
 
-pub use quorarium_engine::wording;
-pub use quorarium_engine::{fleet, machine, protocol, protocols, sim};
-
 /// The folder that the page is published in, with a `/` at its end: `QUORARIUM_URL` when this was built.
 pub const PUBLIC_URL: Option<&str> = match option_env!("QUORARIUM_URL") {
     Some(url) if !url.is_empty() => Some(url),

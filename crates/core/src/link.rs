@@ -17,12 +17,12 @@ pub use query::{Parameter, Query};
 pub use view::View;
 pub use view::names;
 
-use crate::language::tr;
 use crate::scenario::drawing::PictureChoice;
 use crate::scenario::parse::first_word;
 use crate::scenario::section;
-use crate::scenario::statement::AnnotationKind;
 use crate::text::normalize;
+use quorarium_engine::sim::history::AnnotationKind;
+use quorarium_engine::translation::tr;
 use route::Route;
 
 /// The maximum length of a link. Browsers accept far more, but mail programs, chats and proxies truncate or reject

@@ -15,9 +15,9 @@ mod transactions;
 pub mod worksheet;
 mod zab;
 
-use crate::language::msg;
 use crate::random::Random;
 use problem::Problem;
+use quorarium_engine::translation::msg;
 
 /// A heading in the list of families.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

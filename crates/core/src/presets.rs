@@ -7,7 +7,7 @@ mod lectures;
 
 use crate::live::current_text;
 use crate::scenario::parse::parse_statement;
-use crate::scenario::statement::AnnotationKind;
+use quorarium_engine::sim::history::AnnotationKind;
 
 pub use lectures::{LECTURE_CARDS, LECTURES, LectureCard};
 

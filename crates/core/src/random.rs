@@ -1,8 +1,8 @@
 //! Random choices for practice problems and random tests. They come from the simulator's streams, so a seed gives the same
 //! choices on every machine. Links store seeds, so the number and the order of the draws must never change.
 
-use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::sim::random::{Source, Streams};
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::sim::random::{Source, Streams};
 use std::ops::RangeInclusive;
 
 /// A generator gives up after this many drafts, so that a mistake in it cannot hang the page.

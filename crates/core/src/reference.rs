@@ -2,18 +2,18 @@
 //! a page whose examples open in the lab, and as `llms.txt`.
 
 use crate::link::Link;
-use crate::protocol::domain::Domain;
-use crate::protocol::erased::AnyProtocol;
-use crate::protocol::invariant;
-use crate::protocol::lies::{Field, Form};
 use crate::scenario::grammar::conditions::CONDITIONS;
 use crate::scenario::grammar::forms::{GROUPS, ROWS};
 use crate::scenario::parse::parse;
 use crate::scenario::statement::Statement;
 use crate::session::Session;
-use crate::sim::observer::PROPERTIES;
-use crate::sim::world::Setup;
 use crate::{catalog, presets};
+use quorarium_engine::protocol::domain::Domain;
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::protocol::invariant;
+use quorarium_engine::protocol::lies::{Field, Form};
+use quorarium_engine::sim::observer::PROPERTIES;
+use quorarium_engine::sim::world::Setup;
 use std::fmt::Write;
 
 const INTRODUCTION: &str = "\

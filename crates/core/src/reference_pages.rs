@@ -1,7 +1,7 @@
 //! The list of the reference pages, for menus and routes. `summaries` builds their contents.
 
-use crate::language::{lookup, msg};
 use crate::text::escaped;
+use quorarium_engine::translation::{lookup, msg};
 
 /// A reference page.
 #[derive(Debug)]

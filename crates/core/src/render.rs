@@ -4,28 +4,16 @@
 //! changed since the last picture. Lengths are integers in tenths of a pixel, so a scene gives the same picture on every
 //! machine.
 
-pub(crate) mod charts;
-pub(crate) mod layouts;
-pub(crate) mod marks;
-pub(crate) mod markup;
-pub(crate) mod parts;
+pub mod charts;
+pub mod layouts;
+pub mod marks;
+pub mod markup;
+pub mod parts;
 pub mod stills;
 #[cfg(test)]
 pub(crate) mod test_support;
 
-// These are the public paths of the rooms' modules. Code in this crate names the room too.
-pub use charts::{client_history, diagram};
-pub use charts::{fleet, undecided};
-pub use layouts::{ballots, etcd, members, recipes, ring, space_time, stage, timeline};
-pub use layouts::{description, invitation, plain, roll_call};
-pub use marks::{consequences, emphasis, quorum};
-pub use markup::{stylesheet, svg};
-pub use parts::{count, layout, message, node, rows, target};
-pub use parts::{partition, selection};
-pub use stills::flow;
-pub use stills::{mermaid, still};
-
-use crate::protocol::epoch::Epoch;
+use quorarium_engine::protocol::epoch::Epoch;
 use std::fmt;
 
 /// A length in tenths of a pixel.

@@ -11,7 +11,7 @@ pub mod etcd;
 pub mod layer;
 pub mod recipe;
 pub(crate) mod registers;
-pub(crate) mod shell;
+pub mod shell;
 pub(crate) mod transcript;
 pub mod words;
 pub mod zookeeper;

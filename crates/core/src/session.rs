@@ -1,46 +1,21 @@
 //! A run of any protocol, behind one interface for the page, lessons, the command line and JavaScript.
 
-pub(crate) mod editing;
-pub(crate) mod explaining;
-pub(crate) mod exporting;
+pub mod editing;
+pub mod explaining;
+pub mod exporting;
 pub mod opening;
-pub(crate) mod pacing;
-pub(crate) mod past;
-pub(crate) mod reporting;
-pub(crate) mod resolving;
-pub(crate) mod running;
-pub(crate) mod showing;
+pub mod pacing;
+pub mod past;
+pub mod reporting;
+pub mod resolving;
+pub mod running;
+pub mod showing;
 pub mod warnings;
 
-// These are the public paths of the rooms' modules. Code in this crate names the room too.
-pub use editing::{picture_form, reader, script};
-pub use explaining::{explanation, why};
-pub use explaining::{sources, why_not};
-pub use exporting::swarm_export;
-pub use opening::trust;
-pub use opening::{code, open, recording, setup};
-pub use pacing::traffic;
-pub use pacing::watching;
-pub use past::{bookmark, causal_past, command_outcome, cost};
-pub use past::{client_history, leadership, stops, story_order};
-pub use reporting::{json, runner};
-pub use resolving::facts;
-pub use resolving::moves;
-pub use running::{advance, explore, fleet};
-pub use running::{branch_name, capacity};
-pub use showing::{consequences, extras, moment, scene, space_time};
-pub use showing::{falsified, partition, plain_contents, rule_titles};
-pub use warnings::dormant_rules;
+use explaining::why;
+use past::{command_outcome, cost};
+use showing::{scene, space_time};
 
-use crate::protocol::command::Operation;
-use crate::protocol::design_choice::DesignChoice;
-use crate::protocol::inspect::Vocabulary;
-use crate::protocol::membership::Configuration;
-use crate::protocol::options::{OptionSpec, OptionValue};
-use crate::protocol::profile::Workload;
-use crate::protocol::rule::Rule;
-use crate::protocol::time::Micros;
-use crate::protocol::window::Window;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::drawing::Naming;
@@ -48,29 +23,35 @@ use crate::scenario::evaluate::Facts;
 use crate::scenario::phrase::LocalOption;
 use crate::scenario::section::{self, Section};
 use crate::scenario::statement::Statement;
-use crate::sim::action::Action;
-use crate::sim::event::Event;
-use crate::sim::history::{
-    Annotation, AnnotationKind, Branch, Comparison, History, HistoryPoint, Palette, Record,
-};
-use crate::sim::linearize::{CallRecord, Verdict};
-use crate::sim::trace::TraceLine;
-use crate::sim::world::{Setup, World};
 use explaining::why::{About, Quorum, Why};
 use exporting::export;
-pub use exporting::export::Written;
+use exporting::export::Written;
 use opening::recording::Replay;
 use past::bookmark::BranchPoint;
 use past::command_outcome::CommandOutcome;
 use past::cost::Cost;
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::protocol::design_choice::DesignChoice;
+use quorarium_engine::protocol::inspect::Vocabulary;
+use quorarium_engine::protocol::membership::Configuration;
+use quorarium_engine::protocol::options::{OptionSpec, OptionValue};
+use quorarium_engine::protocol::profile::Workload;
+use quorarium_engine::protocol::rule::Rule;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::window::Window;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::event::Event;
+use quorarium_engine::sim::history::{
+    Annotation, AnnotationKind, Branch, Comparison, History, HistoryPoint, Palette, Record,
+};
+use quorarium_engine::sim::linearize::{CallRecord, Verdict};
+use quorarium_engine::sim::trace::TraceLine;
+use quorarium_engine::sim::world::{Setup, World};
 use resolving::facts::Context;
 use resolving::resolve;
-#[cfg(not(target_arch = "wasm32"))]
-pub(crate) use resolving::resolve::client_of;
 use running::budget::Budget;
 use running::capacity::Capacity;
 use running::checks::{Checks, Watched};
-pub use running::simulation::Simulation;
 use showing::scene::{BranchSummary, Scene};
 use showing::space_time::SpaceTime;
 use showing::window;

@@ -1,18 +1,19 @@
 //! The start page's cluster: its initial state, and a static picture to show until the program has loaded.
 
 use crate::catalog::find_protocol;
-use crate::protocol::command::Operation;
-use crate::protocol::time::Micros;
-use crate::protocols::ProtocolEntry;
-use crate::render::layouts::stage::{self, Seen, StageParams};
+use crate::render::layouts::stage;
 use crate::render::marks::emphasis::Emphasis;
 use crate::render::markup::svg;
 use crate::render::parts::layout::Beside;
+use crate::render::parts::viewpoint::{Seen, StageParams};
 use crate::render::{Frame, Shape};
 use crate::session::Session;
 use crate::session::editing::reader::{SEED, fresh};
 use crate::session::showing::scene::Scene;
-use crate::sim::event::EventKind;
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocols::ProtocolEntry;
+use quorarium_engine::sim::event::EventKind;
 
 /// The protocol that the start page runs.
 pub const START_PROTOCOL: &str = "raft";

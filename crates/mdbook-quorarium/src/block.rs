@@ -3,11 +3,11 @@
 use crate::settings::Settings;
 use quorarium_core::link::figure::RestingStop;
 use quorarium_core::link::{Kind, Query, figure};
-use quorarium_core::protocol::time::Micros;
 use quorarium_core::scenario::parse::parse_statement;
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::scenario::word::unknown;
 use quorarium_core::text::closing_quotes;
+use quorarium_engine::protocol::time::Micros;
 
 /// The first word of the fences that this preprocessor handles.
 pub const WORD: &str = "quorarium";

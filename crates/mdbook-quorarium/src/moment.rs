@@ -13,13 +13,14 @@ use quorarium_core::link::{
     Kind, LINK_MAX, Link, Source, View, figure, to_base64url, without_notes,
 };
 use quorarium_core::presets;
-use quorarium_core::render::space_time::Arrangement;
-use quorarium_core::render::{mermaid, still};
+use quorarium_core::render::layouts::space_time::Arrangement;
+use quorarium_core::render::stills::{mermaid, still};
 use quorarium_core::scenario::word::unknown;
-use quorarium_core::session::bookmark::Bookmark;
-use quorarium_core::session::story_order::StoryStop;
-use quorarium_core::session::{Session, runner};
-use quorarium_core::wording::plural;
+use quorarium_core::session::Session;
+use quorarium_core::session::past::bookmark::Bookmark;
+use quorarium_core::session::past::story_order::StoryStop;
+use quorarium_core::session::reporting::runner;
+use quorarium_engine::wording::plural;
 
 /// The compression level of a scenario in a link, from 0 to 10.
 const EFFORT: u8 = 10;

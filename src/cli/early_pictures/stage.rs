@@ -2,11 +2,13 @@
 //! between them.
 
 use quorarium::web::lab::state::LabState;
-use quorarium_core::render::description::{Assembled, Description};
-use quorarium_core::render::layout::Beside;
-use quorarium_core::render::stage::{self, Seen, StageParams};
-use quorarium_core::render::{Form, Frame, Shape, svg};
-use quorarium_core::session::scene::Scene;
+use quorarium_core::render::layouts::description::{Assembled, Description};
+use quorarium_core::render::layouts::stage;
+use quorarium_core::render::markup::svg;
+use quorarium_core::render::parts::layout::Beside;
+use quorarium_core::render::parts::viewpoint::{Seen, StageParams};
+use quorarium_core::render::{Form, Frame, Shape};
+use quorarium_core::session::showing::scene::Scene;
 use quorarium_core::text::escaped;
 
 /// The sizes in which a stage is drawn. Interpolation is exact where the layout is linear, so the inner values are the sizes

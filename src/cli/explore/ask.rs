@@ -15,7 +15,7 @@ use quorarium_core::find::reach::bounds::{MOST, Stated};
 use quorarium_core::find::reach::{Ending, Report, Schedule};
 use quorarium_core::scenario::condition::Condition;
 use quorarium_core::session::Session;
-use quorarium_core::session::sources::source_name;
+use quorarium_core::session::explaining::sources::source_name;
 
 /// Answers each question, and returns the exit code: 1 if something can happen, otherwise 3 if a
 /// search did not finish, and otherwise 0.

@@ -14,11 +14,11 @@ use quorarium_core::figure_stills::{Still, WIDTHS};
 use quorarium_core::language::ENGLISH;
 use quorarium_core::link::figure::{self, RestingStop};
 use quorarium_core::link::{Kind, Query, View};
-use quorarium_core::render::stylesheet::{Theme, stylesheet};
+use quorarium_core::render::markup::stylesheet::{Theme, stylesheet};
 use quorarium_core::scenario::parse::parse;
-use quorarium_core::session::capacity::LAB_STEPS_MAX;
-use quorarium_core::session::open::open_with_capacity;
-use quorarium_core::wording::plural;
+use quorarium_core::session::opening::open::open_with_capacity;
+use quorarium_core::session::running::capacity::LAB_STEPS_MAX;
+use quorarium_engine::wording::plural;
 use std::fs;
 use std::path::{Path, PathBuf};
 

@@ -10,7 +10,7 @@ use quorarium_core::lesson::check::{
 use quorarium_core::lesson::collection::Collection;
 use quorarium_core::lesson::compile::Source;
 use quorarium_core::scenario::diagnostic::{Diagnostic, ErrorKind};
-use quorarium_core::wording::plural;
+use quorarium_engine::wording::plural;
 use std::collections::BTreeSet;
 use std::time::Duration;
 

@@ -3,7 +3,7 @@
 use super::warn;
 use crate::cli::input::is_stdin;
 use crate::cli::{Failure, folder};
-use quorarium_core::wording::plural;
+use quorarium_engine::wording::plural;
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Write};
 use std::path::{Path, PathBuf};

@@ -6,7 +6,7 @@ use crate::cli::output::{progress, save, say, warn_about_leftovers};
 use crate::cli::{Failure, gif};
 use quorarium_core::handout::animation::Animation;
 use quorarium_core::handout::images::{Images, Look};
-use quorarium_core::wording::plural;
+use quorarium_engine::wording::plural;
 use std::fs;
 use std::ops::Range;
 
@@ -45,7 +45,7 @@ pub fn layout_width(arguments: &Arguments) -> u32 {
     match arguments.width {
         _ if !is_asked_for(arguments) => arguments.width(),
         Some(width) if !arguments.story.slide => width,
-        _ => quorarium_core::render::still::COLUMN,
+        _ => quorarium_core::render::stills::still::COLUMN,
     }
 }
 

@@ -5,7 +5,7 @@ use super::offline;
 use crate::cli::output::warn;
 use crate::cli::{Failure, folder};
 use brotli_decompressor::BrotliDecompress;
-use quorarium_core::protocol::digest::Digest;
+use quorarium_engine::protocol::digest::Digest;
 use std::collections::BTreeMap;
 use std::error::Error;
 use std::fs;

@@ -1,9 +1,8 @@
 //! A node in any language: a process that speaks the line protocol of `docs/write.md`.
 
-use super::answers;
 use super::pipe::{LINE_BYTES_MAX, NoReply, PATIENCE, Pipe};
-use super::printable;
-use quorarium_core::protocol::code::{Code, Fault};
+use super::{answers, printable};
+use quorarium_engine::protocol::code::{Code, Fault};
 use serde_json::{Value as Json, json};
 use std::cell::{Cell, RefCell};
 use std::ffi::OsString;

@@ -2,7 +2,7 @@
 //! function, such as `join` on a huge array.
 
 use crate::cli::output::say;
-use quorarium_core::protocol::code::{Code, Fault};
+use quorarium_engine::protocol::code::{Code, Fault};
 use std::rc::Rc;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};

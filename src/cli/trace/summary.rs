@@ -1,7 +1,7 @@
 //! Orders the reports on several traces, so that a finding is the last thing in the terminal.
 
 use quorarium_core::trace::Report;
-use quorarium_core::wording::plural;
+use quorarium_engine::wording::plural;
 use std::path::{Path, PathBuf};
 
 #[derive(Default)]

@@ -15,12 +15,12 @@
 use super::{StyleSheet, files};
 use quorarium_core::catalog::{custom, find_protocol};
 use quorarium_core::chunks::fetch_scenarios;
-use quorarium_core::language::{lookup, msg, tr};
 use quorarium_core::live::style_sheets;
-use quorarium_core::protocols::{Missing, ProtocolEntry};
-use quorarium_core::render::{plain, stage};
+use quorarium_core::render::layouts::{plain, stage};
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::scenario::section::SectionKind;
+use quorarium_engine::protocols::{Missing, ProtocolEntry};
+use quorarium_engine::translation::{lookup, msg, tr};
 use std::any::Any;
 use std::pin::Pin;
 use yew::prelude::*;
@@ -57,7 +57,7 @@ macro_rules! lazy {
     ($(#[$doc:meta])* $constant:ident: $type:ty, $name:ident in $file:ident, $style:expr, $code:expr) => {
         $(#[$doc])*
         pub(crate) const $constant: $crate::web::browser::lazy::Lazy<$type> = {
-            use quorarium_core::protocols::Missing;
+            use quorarium_engine::protocols::Missing;
             use $crate::web::browser::lazy::{Lazy, Loaded};
             #[cfg(feature = "split")]
             #[wasm_split_helpers::wasm_split($file, fallible)]

@@ -7,7 +7,7 @@ use crate::web::browser;
 use gloo_events::EventListener;
 use gloo_timers::future::TimeoutFuture;
 use js_sys::{Date, Reflect, Uint8Array};
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 use serde::{Serialize, de::DeserializeOwned};
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};

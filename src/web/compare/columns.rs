@@ -6,16 +6,17 @@ use crate::web::widgets::svg::image;
 use quorarium_core::compare::answer::{Finding, finding};
 use quorarium_core::compare::report::{milliseconds, status};
 use quorarium_core::compare::{Comparison, Run, picture, timeline, uptime};
-use quorarium_core::language::{fill_in, lookup, tr};
-use quorarium_core::protocol::epoch::Epoch;
-use quorarium_core::protocol::headline::capitalised;
-use quorarium_core::protocol::time::Micros;
 use quorarium_core::render::Frame;
-use quorarium_core::render::layout::Beside;
-use quorarium_core::render::stage::{self, StageParams};
-use quorarium_core::session::scene::{NodeScene, Scene};
-use quorarium_core::session::sources::{source_name, sources};
-use quorarium_core::sim::trace::TraceLine;
+use quorarium_core::render::layouts::stage;
+use quorarium_core::render::parts::layout::Beside;
+use quorarium_core::render::parts::viewpoint::StageParams;
+use quorarium_core::session::explaining::sources::{source_name, sources};
+use quorarium_core::session::showing::scene::{NodeScene, Scene};
+use quorarium_engine::protocol::epoch::Epoch;
+use quorarium_engine::protocol::headline::capitalised;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::sim::trace::TraceLine;
+use quorarium_engine::translation::{fill as fill_in, lookup, tr};
 use yew::prelude::*;
 
 /// The layout and size available to a run.

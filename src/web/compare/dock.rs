@@ -1,13 +1,14 @@
 //! A comparison's part of the dock: the current note, the invariants, the seed, and the script as a timeline.
 
 use super::page::{Command, ComparePage};
+use crate::web::icons;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::number_field::NumberField;
 use crate::web::widgets::svg::image;
 use quorarium_core::compare::report::milliseconds;
 use quorarium_core::compare::{Comparison, picture};
-use quorarium_core::language::{lookup, tr};
 use quorarium_core::render::Frame;
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 impl ComparePage {
@@ -77,11 +78,11 @@ fn holds(comparison: &Comparison) -> Html {
     let (class, sign, says, of) = match broken.is_empty() {
         true => (
             "i",
-            icon::TICK,
+            icons::TICK,
             tr!("All invariants hold:"),
             tr!("{count} of {count}", count = runs.len()),
         ),
-        false => ("i bad", icon::CROSS, tr!("Invariant violated:"), broken.join("; ")),
+        false => ("i bad", icons::CROSS, tr!("Invariant violated:"), broken.join("; ")),
     };
     html! { <p class="inv"><span {class}>{ icon(sign) }<span class="long">{ says }</span>{ of }</span></p> }
 }

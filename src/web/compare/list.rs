@@ -3,7 +3,7 @@
 use super::page::Command;
 use crate::web::widgets::buttons::card;
 use quorarium_core::compare::{COMPARISONS, ComparisonPreset};
-use quorarium_core::language::{lookup, tr};
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 /// The list. `has_failed` is true if the comparison in the address could not be loaded.

@@ -2,9 +2,9 @@
 
 use quorarium_core::compare::report::{MEASURES, spread, verdict};
 use quorarium_core::compare::{Comparison, Run, transaction};
-use quorarium_core::language::{lookup, tr};
-use quorarium_core::protocol::command::written;
-use quorarium_core::session::cost::Cost;
+use quorarium_core::session::past::cost::Cost;
+use quorarium_engine::protocol::command::written;
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 /// The whole table, with a sentence about what is counted.

@@ -6,12 +6,11 @@ use super::{list, numbers};
 use crate::web::action::commands::commands;
 use crate::web::action::{Commands, Sheet, UiAction};
 use crate::web::browser::lazy::load_protocols;
+use crate::web::icons;
+use crate::web::player::address::{self, Snapshot};
 use crate::web::player::header::{Toolbar, crumb, labeled, view_tab, views};
-use crate::web::player::{
-    Caption, Handle, Playable, Playhead, Remote, Snapshot, address, unhandled,
-};
+use crate::web::player::{Caption, Handle, Playable, Playhead, Remote, unhandled};
 use crate::web::widgets::editor::{Editor, Rejected};
-use crate::web::widgets::icon;
 use crate::web::widgets::map_links::to_lesson;
 use crate::web::widgets::measured::Measured;
 use crate::web::widgets::still_buttons::Stills;
@@ -19,13 +18,13 @@ use crate::web::widgets::transport::Speeds;
 use quorarium_core::assist::check::{Check, all_errors, notice, with_warnings};
 use quorarium_core::compare::report::milliseconds;
 use quorarium_core::compare::{COMPARISONS, Comparison, find_comparison, still, with_seed};
-use quorarium_core::language::{lookup, tr};
 use quorarium_core::lesson::map;
 use quorarium_core::link::{Link, Query, View, quotable};
-use quorarium_core::protocol::time::Micros;
-use quorarium_core::render::still::WIDTH;
-use quorarium_core::render::stylesheet::{Theme, stylesheet};
+use quorarium_core::render::markup::stylesheet::{Theme, stylesheet};
+use quorarium_core::render::stills::still::WIDTH;
 use quorarium_core::scenario::diagnostic::Diagnostic;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 commands! {
@@ -227,16 +226,16 @@ impl Playable for ComparePage {
             title: html! {
                 <>
                     { crumb("#/compare".to_string(), tr!("Compare"), Html::default()) }
-                    if has_text { { labeled("btn", icon::PEN, tr!("Edit script"), "sheet editor") } }
+                    if has_text { { labeled("btn", icons::PEN, tr!("Edit script"), "sheet editor") } }
                 </>
             },
             center: html! {
                 if is_open {
                     { views(html! {
                         <>
-                            { tab(View::SpaceTime, icon::CLOCK, tr!("Timeline")) }
-                            { tab(View::Stage, icon::STAGE, tr!("Clusters")) }
-                            { tab(View::Tables, icon::TABLES, tr!("Numbers")) }
+                            { tab(View::SpaceTime, icons::CLOCK, tr!("Timeline")) }
+                            { tab(View::Stage, icons::STAGE, tr!("Clusters")) }
+                            { tab(View::Tables, icons::TABLES, tr!("Numbers")) }
                         </>
                     }) }
                 }

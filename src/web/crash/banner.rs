@@ -3,7 +3,7 @@
 use crate::web::browser::files;
 use gloo_events::EventListener;
 use gloo_utils::document;
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 use std::panic::PanicHookInfo;
 use web_sys::{Document, Element};
 

@@ -2,9 +2,10 @@
 
 use super::mailbox::FrameCommand;
 use super::options::{Controls, Options, Panel};
+use crate::web::icons;
 use crate::web::widgets::icon::{self, brand, icon};
 use crate::web::widgets::transport::{button, play_button, step_button};
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// The icon of a link that leaves the embed.
@@ -36,7 +37,7 @@ pub fn bar(options: &Options, progress: Option<Progress>, own: Html, address: St
                     <span class="grow" />
                 }
                 if is_full { { own } }
-                if is_full { { button("ib", tr!("Toggle full screen"), icon::FULL_SCREEN, &String::from(FrameCommand::FullScreen)) } }
+                if is_full { { button("ib", tr!("Toggle full screen"), icons::FULL_SCREEN, &String::from(FrameCommand::FullScreen)) } }
                 <a class="out" href={address} title={tr!("Open this in Quorarium, in a new tab")}>
                     { brand() }<span>{ tr!("Open") }</span>{ icon(OUT) }
                 </a>

@@ -1,6 +1,6 @@
 //! The address that Quorarium is served from, and whether other people can reach it.
 
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 use std::net::Ipv4Addr;
 
 /// The page's URL as an embed's code names it. The single-file page cannot be framed, so it uses the URL that was configured at

@@ -7,10 +7,10 @@ pub(crate) mod recipes;
 
 use super::spec::{Size, Spec};
 use quorarium_core::find::undecided::Undecided;
-use quorarium_core::language::tr;
 use quorarium_core::link::figure::RestingStop;
 use quorarium_core::link::{Kind, Query};
 use quorarium_core::text::escaped;
+use quorarium_engine::translation::tr;
 
 /// A publishing tool.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,10 +1,11 @@
 //! An author's choice of content, size and options for an embed, and its addresses.
 
 use super::options::{Controls, Options, Panel, Subject, is_lesson};
-use quorarium_core::language::{ENGLISH, LANGUAGES, tr};
+use quorarium_core::language::{ENGLISH, LANGUAGES};
 use quorarium_core::link::figure::RestingStop;
 use quorarium_core::link::{Kind, Query, quotable};
-use quorarium_core::protocol::digest::Digest;
+use quorarium_engine::protocol::digest::Digest;
+use quorarium_engine::translation::tr;
 
 /// The size of an embed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

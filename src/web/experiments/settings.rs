@@ -3,7 +3,7 @@
 use super::page::Command;
 use crate::web::widgets::field::Field;
 use crate::web::widgets::memo::memo_keyed;
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// The option, the value and the comment of a line such as `set latency A->B 5ms  # slow`.

@@ -1,16 +1,16 @@
 //! The strip above the plots, which shows the run selected in the first plot and can play its write in slow motion.
 
 use super::figure::{Figure, Message};
-use crate::web::browser;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::svg::image;
+use crate::web::{browser, icons};
 use gloo_render::AnimationFrame;
 use quorarium_core::experiment::strip::Strip;
 use quorarium_core::experiment::{Experiment, figure};
-use quorarium_core::language::{lookup, tr};
-use quorarium_core::protocol::time::Micros;
 use quorarium_core::render::Frame;
 use quorarium_core::session::Session;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 /// The slow-motion factor for playing a write.
@@ -88,9 +88,9 @@ impl Figure {
             Some(Message::Turn(value.saturating_add_signed(by)))
         });
         let (sign, plays) = if self.playing.is_some() {
-            (icon::CROSS, tr!("Stop playing"))
+            (icons::CROSS, tr!("Stop playing"))
         } else {
-            (icon::PLAY, tr!("Play slowly"))
+            (icons::PLAY, tr!("Play slowly"))
         };
         let (parameter, label) = (experiment.parameter().to_string(), experiment.label(value));
         // These buttons serve a reader who cannot drag.

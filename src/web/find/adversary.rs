@@ -5,9 +5,11 @@ mod panels;
 use super::{read_link, toolbar};
 use crate::web::action::commands::commands;
 use crate::web::action::{Commands, UiAction};
+use crate::web::icons;
 use crate::web::pace::{Pace, Speed};
+use crate::web::player::address::Snapshot;
 use crate::web::player::header::Toolbar;
-use crate::web::player::{Caption, Handle, Playable, Playhead, Remote, Snapshot, unhandled};
+use crate::web::player::{Caption, Handle, Playable, Playhead, Remote, unhandled};
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::measured::Measured;
 use crate::web::widgets::still_buttons::Stills;
@@ -15,13 +17,13 @@ use crate::web::widgets::svg::image;
 use crate::web::widgets::transport::Speeds;
 use quorarium_core::find::undecided::{Hand, PROTOCOL, Undecided};
 use quorarium_core::find::{ADVERSARY, still};
-use quorarium_core::language::tr;
 use quorarium_core::link::{Link, Query};
-use quorarium_core::render::still::WIDTH;
-use quorarium_core::render::stylesheet::{Theme, stylesheet};
-use quorarium_core::render::undecided::picture;
-use quorarium_core::sim::adversary::by_chance;
-use quorarium_core::sim::explore::VALUES;
+use quorarium_core::render::charts::undecided::picture;
+use quorarium_core::render::markup::stylesheet::{Theme, stylesheet};
+use quorarium_core::render::stills::still::WIDTH;
+use quorarium_engine::sim::adversary::by_chance;
+use quorarium_engine::sim::explore::VALUES;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// The milliseconds of a step at normal speed.
@@ -154,7 +156,7 @@ impl Adversary {
             };
             html! {
                 <button type="button" class="btn" disabled={steps.is_none()} data-do={Command::Choose(value.to_string())}>
-                    { icon(icon::PLAY) }{ label }
+                    { icon(icons::PLAY) }{ label }
                 </button>
             }
         };

@@ -4,21 +4,23 @@ use super::job::{Search, Searching};
 use super::{NO_RULE, read_link, toolbar};
 use crate::web::action::commands::commands;
 use crate::web::action::{Commands, UiAction};
+use crate::web::icons;
+use crate::web::player::address::Snapshot;
 use crate::web::player::header::Toolbar;
-use crate::web::player::{Caption, Handle, Playable, Remote, Snapshot, unhandled};
+use crate::web::player::{Caption, Handle, Playable, Remote, unhandled};
 use crate::web::widgets::buttons::button;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::still_buttons::Stills;
 use quorarium_core::find::search::sizes;
 use quorarium_core::find::still;
-use quorarium_core::language::tr;
 use quorarium_core::link::Query;
-use quorarium_core::protocol::erased::AnyProtocol;
-use quorarium_core::protocol::value::grouped;
-use quorarium_core::protocols::theory;
-use quorarium_core::render::still::WIDTH;
-use quorarium_core::render::stylesheet::{Theme, stylesheet};
-use quorarium_core::sim::explore::Bounds;
+use quorarium_core::render::markup::stylesheet::{Theme, stylesheet};
+use quorarium_core::render::stills::still::WIDTH;
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::protocol::value::grouped;
+use quorarium_engine::protocols::theory;
+use quorarium_engine::sim::explore::Bounds;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// The index of the bounds that are searched first.
@@ -130,7 +132,7 @@ impl AllRules {
                         { button("btn", tr!("Retry"), Command::Bounds(self.bounds)) }
                     </p>
                 }
-                <ul class="inv">{ for theorems.map(|it| html! { <li class="i">{ icon(icon::TICK) }{ *it }</li> }) }</ul>
+                <ul class="inv">{ for theorems.map(|it| html! { <li class="i">{ icon(icons::TICK) }{ *it }</li> }) }</ul>
                 <dl class="scope">
                     <dt>{ tr!("Covered") }</dt><dd>{ format!("{}.", searched.scope) }</dd>
                     <dt>{ tr!("Not covered") }</dt>

@@ -1,14 +1,15 @@
 //! A counterexample as a diagram that forks where the rule first matters, or one of its steps as two clusters side by side.
 
 use super::one_rule::Command;
+use crate::web::icons;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::measured::Measured;
 use crate::web::widgets::svg::image;
 use quorarium_core::find::counterexample::{Counterexample, Figure, TraceStep, folded};
 use quorarium_core::find::{Case, describe_violation};
-use quorarium_core::language::{lookup, tr};
-use quorarium_core::protocol::invariant;
 use quorarium_core::render::Frame;
+use quorarium_engine::protocol::invariant;
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 /// If at most this many steps come before the fork, they stand in the same row as the fork.
@@ -109,7 +110,7 @@ pub fn both_endings(
         }
     };
     let (class, sign) =
-        if found.is_safe_with_rule { ("safe", icon::TICK) } else { ("harm", icon::CROSS) };
+        if found.is_safe_with_rule { ("safe", icons::TICK) } else { ("harm", icons::CROSS) };
     html! {
         <div class="road">
             <ol class="stops" aria-label={tr!("The first steps")}>{ drawing.stretch(far, false) }</ol>
@@ -119,7 +120,7 @@ pub fn both_endings(
                 }
                 <ol class="stops near" aria-label={tr!("The last steps before the runs diverge")}>{ drawing.stretch(near, false) }</ol>
                 <span class="up" /><span class="down" />
-                <ol class="stops off" aria-label={tr!("With the rule off")}>{ drawing.stretch(off, false) }{ end("harm", icon::CROSS, tr!("Rule off"), &found.because) }</ol>
+                <ol class="stops off" aria-label={tr!("With the rule off")}>{ drawing.stretch(off, false) }{ end("harm", icons::CROSS, tr!("Rule off"), &found.because) }</ol>
                 { drawing.difference() }
                 <ol class="stops on" aria-label={tr!("With the rule on")}>
                     { drawing.stretch(&found.on[common.len()..], true) }{ end(class, sign, tr!("Rule on"), &found.ending()) }

@@ -6,7 +6,7 @@ use js_sys::Date;
 use quorarium_core::catalog::find_protocol;
 use quorarium_core::find::Case;
 use quorarium_core::find::search::{CounterexampleSearch, ExhaustiveSearch, Progress, sizes};
-use quorarium_core::protocol::erased::AnyProtocol;
+use quorarium_engine::protocol::erased::AnyProtocol;
 use serde::{Deserialize, Serialize};
 
 /// What is searched.

@@ -7,10 +7,10 @@ use crate::web::topics::rules::topic_at;
 use crate::web::widgets::buttons::card;
 use quorarium_core::catalog::entries;
 use quorarium_core::find::{ADVERSARY, Case};
-use quorarium_core::language::{lookup, tr};
-use quorarium_core::protocol::erased::AnyProtocol;
-use quorarium_core::protocols::theory;
-use quorarium_core::session::sources::source_name;
+use quorarium_core::session::explaining::sources::source_name;
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::protocols::theory;
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 pub struct List(pub &'static dyn AnyProtocol);

@@ -4,9 +4,11 @@ use super::job::{Search, Searching};
 use super::{diagram, read_link, status, toolbar};
 use crate::web::action::commands::commands;
 use crate::web::action::{Commands, UiAction};
+use crate::web::icons;
 use crate::web::pace::Pace;
+use crate::web::player::address::Snapshot;
 use crate::web::player::header::{Toolbar, view_tab, views};
-use crate::web::player::{Caption, Handle, Playable, Playhead, Remote, Snapshot, unhandled};
+use crate::web::player::{Caption, Handle, Playable, Playhead, Remote, unhandled};
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::map_links::{to_lesson, without_rule};
 use crate::web::widgets::measured::Measured;
@@ -14,14 +16,14 @@ use crate::web::widgets::still_buttons::Stills;
 use crate::web::widgets::transport::Speeds;
 use quorarium_core::find::counterexample::Counterexample;
 use quorarium_core::find::{Case, Credit, still};
-use quorarium_core::language::{lookup, tr};
 use quorarium_core::lesson::course::Entry;
 use quorarium_core::lesson::map;
 use quorarium_core::link::{Link, Query, View};
-use quorarium_core::protocol::invariant;
-use quorarium_core::render::still::WIDTH;
-use quorarium_core::render::stylesheet::{Theme, stylesheet};
-use quorarium_core::session::sources::source_name;
+use quorarium_core::render::markup::stylesheet::{Theme, stylesheet};
+use quorarium_core::render::stills::still::WIDTH;
+use quorarium_core::session::explaining::sources::source_name;
+use quorarium_engine::protocol::invariant;
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 /// For how many milliseconds each step is shown during playback.
@@ -164,7 +166,7 @@ impl OneRule {
                 <button type="button" class={classes!("choice", (credit == Some(&Credit::Intended)).then_some("happens"))} aria-pressed={is_guessed.to_string()} data-do={Command::Guess(index)}>
                     <span>{ lookup(failure) }</span>
                     if let Some(praise) = praise {
-                        <small>{ icon(icon::TICK) }{ praise }</small>
+                        <small>{ icon(icons::TICK) }{ praise }</small>
                     } else if is_guessed {
                         <small>{ if self.found.is_some() { tr!("your guess, not seen in this run") } else { tr!("your guess") } }</small>
                     }
@@ -272,7 +274,7 @@ impl Playable for OneRule {
                 self.is_side_by_side == (view == View::Stage),
             )
         };
-        let tabs = html! { <>{ tab(View::SpaceTime, icon::SPACE_TIME, tr!("Both endings")) }{ tab(View::Stage, icon::STAGE, tr!("Side by side")) }</> };
+        let tabs = html! { <>{ tab(View::SpaceTime, icons::SPACE_TIME, tr!("Both endings")) }{ tab(View::Stage, icons::STAGE, tr!("Side by side")) }</> };
         let center = html! { if self.found.is_some() { { views(tabs) } } };
         Some(Toolbar { center, ..toolbar(self.protocol(), self.case.protocol.profile().title) })
     }
@@ -306,7 +308,7 @@ impl Playable for OneRule {
         html! {
             <>
                 <button type="button" class="btn in-lab" data-do={Command::OpenInLab(false)}>{ tr!("Open in lab") }</button>
-                <p class="inv"><span class="i bad">{ icon(icon::CROSS) }{ invariant::title(self.case.failure.theorem()) }</span></p>
+                <p class="inv"><span class="i bad">{ icon(icons::CROSS) }{ invariant::title(self.case.failure.theorem()) }</span></p>
             </>
         }
     }

@@ -3,10 +3,10 @@
 use super::job::Searching;
 use quorarium_core::find::Case;
 use quorarium_core::find::search::Progress;
-use quorarium_core::language::tr;
-use quorarium_core::protocol::value::grouped;
 use quorarium_core::scenario::statement::MACHINE;
-use quorarium_core::sim::swarm::Failure;
+use quorarium_engine::protocol::value::grouped;
+use quorarium_engine::sim::swarm::Failure;
+use quorarium_engine::translation::tr;
 
 /// The state of a search that has not proved its counterexample to be the shortest.
 pub fn state(searching: &Searching) -> String {

@@ -1,12 +1,11 @@
 //! A position in a Multi-Raft run, as its address gives it.
 
 use super::views::View;
-use crate::web::player::Snapshot;
-use crate::web::player::address::text_of;
-use quorarium_core::fleet::descriptor::RangeId;
+use crate::web::player::address::{Snapshot, text_of};
 use quorarium_core::link::{Link, Query, Source};
-use quorarium_core::protocol::time::Micros;
-use quorarium_core::session::fleet::presets::PRESETS;
+use quorarium_core::session::running::fleet::presets::PRESETS;
+use quorarium_engine::fleet::descriptor::RangeId;
+use quorarium_engine::protocol::time::Micros;
 
 /// A run, and what is shown of it.
 #[derive(Clone, Default)]

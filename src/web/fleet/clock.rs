@@ -7,12 +7,12 @@ use crate::web::action::UiAction;
 use crate::web::browser;
 use crate::web::pace::Speed;
 use crate::web::widgets::transport::Speeds;
-use quorarium_core::fleet::SECOND;
-use quorarium_core::protocol::time::Micros;
-use quorarium_core::render::fleet::timeline::Window;
+use quorarium_core::render::charts::fleet::timeline::Window;
 use quorarium_core::scenario::diagnostic::Diagnostic;
 use quorarium_core::scenario::statement::Statement;
-use quorarium_core::session::fleet::FleetSession;
+use quorarium_core::session::running::fleet::FleetSession;
+use quorarium_engine::fleet::SECOND;
+use quorarium_engine::protocol::time::Micros;
 
 /// How many milliseconds of a frame events may take while the run is drawn, and while it is not.
 const BUDGET_MS: f64 = 6.0;
@@ -242,7 +242,10 @@ pub fn times(speed: f64) -> String {
     let hundredths = (speed * 100.0).round() as u64;
     let unit = 10_u64.pow(hundredths.max(10).ilog10() - 1);
     let rounded = (hundredths + unit / 2) / unit * unit;
-    let number =
-        format!("{}.{:02}", quorarium_core::protocol::value::grouped(rounded / 100), rounded % 100);
+    let number = format!(
+        "{}.{:02}",
+        quorarium_engine::protocol::value::grouped(rounded / 100),
+        rounded % 100
+    );
     format!("{}×", number.trim_end_matches('0').trim_end_matches('.'))
 }

@@ -9,13 +9,13 @@ use crate::web::widgets::buttons::button;
 use crate::web::widgets::editor::Editor;
 use quorarium_core::assist::check::{Check, all_errors, with_warnings};
 use quorarium_core::assist::values::Values;
-use quorarium_core::fleet::Fleet;
-use quorarium_core::language::{lookup, msg, tr};
-use quorarium_core::protocol::invariant;
-use quorarium_core::protocol::invariant::Invariant;
 use quorarium_core::scenario::diagnostic::Diagnostic;
-use quorarium_core::session::fleet::FleetSession;
-use quorarium_core::session::fleet::presets::PRESETS;
+use quorarium_core::session::running::fleet::FleetSession;
+use quorarium_core::session::running::fleet::presets::PRESETS;
+use quorarium_engine::fleet::Fleet;
+use quorarium_engine::protocol::invariant;
+use quorarium_engine::protocol::invariant::Invariant;
+use quorarium_engine::translation::{lookup, msg, tr};
 use yew::prelude::*;
 
 const HELP: [(&str, &str); 4] = [

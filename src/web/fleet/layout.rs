@@ -4,6 +4,7 @@ use super::clock::times;
 use super::command::Command;
 use super::page::FleetPage;
 use super::views::View;
+use crate::web::icons;
 use crate::web::player::Playable;
 use crate::web::player::header::{
     Toolbar, branch_button, labeled, rules_off_chip, view_tab, views,
@@ -13,12 +14,12 @@ use crate::web::widgets::field::unsent;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::memo::{Memo, memo};
 use crate::web::widgets::svg::image;
-use quorarium_core::language::{lookup, tr};
-use quorarium_core::protocol::invariant;
-use quorarium_core::protocol::value::grouped;
 use quorarium_core::render::Frame;
-use quorarium_core::render::fleet::{Moment, counted, seconds, timeline};
-use quorarium_core::scenario::statement::AnnotationKind;
+use quorarium_core::render::charts::fleet::{Moment, counted, seconds, timeline};
+use quorarium_engine::protocol::invariant;
+use quorarium_engine::protocol::value::grouped;
+use quorarium_engine::sim::history::AnnotationKind;
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 /// The icons of the three views.
@@ -105,7 +106,7 @@ impl FleetPage {
         views(html! {
             <>
                 { tab(View::Stores, STORES, tr!("Stores")) }
-                { tab(View::Ranges, icon::TABLES, tr!("Ranges")) }
+                { tab(View::Ranges, icons::TABLES, tr!("Ranges")) }
                 { tab(View::Balance, BALANCE, tr!("Balance")) }
             </>
         })
@@ -127,8 +128,8 @@ impl FleetPage {
                     }
                 </p>
                 { branch_button(branch, self.branch, self.branches.len()) }
-                { labeled("btn", icon::BOLT, tr!("Scenarios"), "sheet presets") }
-                { labeled("btn", icon::PEN, tr!("Edit script"), "sheet editor") }
+                { labeled("btn", icons::BOLT, tr!("Scenarios"), "sheet presets") }
+                { labeled("btn", icons::PEN, tr!("Edit script"), "sheet editor") }
                 { rules_off_chip(&rules_off, "sheet editor") }
             </>
         };
@@ -161,7 +162,7 @@ impl FleetPage {
                 </form>
                 <div class="inv">
                     <button type="button" class={classes!("i", violated.map(|_| "bad"))} data-do="sheet invariants">
-                        { icon(if violated.is_some() { icon::CROSS } else { icon::TICK }) }{ verdict }
+                        { icon(if violated.is_some() { icons::CROSS } else { icons::TICK }) }{ verdict }
                     </button>
                 </div>
             </>

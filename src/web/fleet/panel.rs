@@ -5,18 +5,18 @@ use super::command::Command;
 use super::gauge::bar;
 use super::page::FleetPage;
 use super::views::View;
+use crate::web::icons;
 use crate::web::player::header::tool;
 use crate::web::widgets::buttons::button;
-use crate::web::widgets::icon;
 use crate::web::widgets::svg::image;
-use quorarium_core::fleet::history::{Health, RangeStatus};
-use quorarium_core::fleet::options::{KEYS, Keepalive};
-use quorarium_core::fleet::{Fleet, STORES_MAX, StoreSet, store_name};
-use quorarium_core::language::{lookup, msg, tr};
-use quorarium_core::protocol::time::Micros;
-use quorarium_core::protocol::value::grouped;
-use quorarium_core::render::fleet::{Moment, range};
-use quorarium_core::sim::load::RATE;
+use quorarium_core::render::charts::fleet::{Moment, range};
+use quorarium_engine::fleet::history::{Health, RangeStatus};
+use quorarium_engine::fleet::options::{KEYS, Keepalive};
+use quorarium_engine::fleet::{Fleet, STORES_MAX, StoreSet, store_name};
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::value::grouped;
+use quorarium_engine::sim::load::RATE;
+use quorarium_engine::translation::{lookup, msg, tr};
 use yew::prelude::*;
 
 /// The heartbeat strategies, each with its option's value and the milliseconds between heartbeats.
@@ -89,7 +89,7 @@ impl FleetPage {
                 <div class="name">
                     <h2>{ tr!("Range {id}", id) }</h2>
                     if moment.range(id).is_some() { { button("btn pri", tr!("Open"), Command::OpenRange) } }
-                    { tool(icon::CROSS, tr!("Close"), "close") }
+                    { tool(icons::CROSS, tr!("Close"), "close") }
                 </div>
                 if let Some(status) = moment.range(id) {
                     { image(range::shapes(moment, status), range::FRAME, tr!("The replicas of {id}", id)) }

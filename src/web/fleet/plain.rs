@@ -3,17 +3,17 @@
 use super::command::Command;
 use super::page::FleetPage;
 use crate::web::action::UiAction;
-use crate::web::browser;
 use crate::web::lab::view::pinning::{self, Anchor};
 use crate::web::lab::view::tags::{self, Tag};
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::measured::Measured;
 use crate::web::widgets::memo::memo;
 use crate::web::widgets::svg::Picture;
-use quorarium_core::language::tr;
-use quorarium_core::render::fleet::actions::{self, Action, KEYS};
-use quorarium_core::render::fleet::{Moment, few};
-use quorarium_core::render::target::Target;
+use crate::web::{browser, icons};
+use quorarium_core::render::charts::fleet::actions::{self, Action, KEYS};
+use quorarium_core::render::charts::fleet::{Moment, few};
+use quorarium_core::render::parts::target::Target;
+use quorarium_engine::translation::tr;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -42,13 +42,13 @@ impl Default for HandsOn {
 
 pub fn icon_of(action: &Action) -> &'static str {
     match action.statement.split(' ').next().unwrap_or_default() {
-        "crash" | "restart" => icon::POWER,
-        "isolate" => icon::SCISSORS,
-        "heal" => icon::HEAL,
-        "split" => icon::FORK,
-        "transfer" => icon::FLAG,
-        "move" => icon::DISK,
-        _ => icon::PEN,
+        "crash" | "restart" => icons::POWER,
+        "isolate" => icons::SCISSORS,
+        "heal" => icons::HEAL,
+        "split" => icons::FORK,
+        "transfer" => icons::FLAG,
+        "move" => icons::DISK,
+        _ => icons::PEN,
     }
 }
 
@@ -106,7 +106,7 @@ impl FleetPage {
                 <div class="bubble-acts">{ for invited.into_iter().chain(&offered).map(button) }</div>
                 if let Some(range) = range {
                     <button type="button" class="all-variables" data-do={Command::Inspect(range.to_string())}>
-                        { tr!("Open in the Raft lab") }{ icon(icon::RIGHT) }
+                        { tr!("Open in the Raft lab") }{ icon(icons::RIGHT) }
                     </button>
                 }
             </div>

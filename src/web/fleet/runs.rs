@@ -9,18 +9,18 @@ use crate::web::lab::state::LabState;
 use crate::web::player::address::in_lab;
 use crate::web::player::page::{Destination, Mode};
 use quorarium_core::assist::check::{is_error, notice};
-use quorarium_core::fleet::descriptor::RangeId;
-use quorarium_core::fleet::record::Unrecorded;
-use quorarium_core::language::tr;
 use quorarium_core::link::{Link, Query};
-use quorarium_core::protocol::time::Micros;
-use quorarium_core::render::fleet::seconds;
+use quorarium_core::render::charts::fleet::seconds;
 use quorarium_core::scenario::diagnostic::Diagnostic;
 use quorarium_core::scenario::parse::parse_line;
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::scenario::unquoted;
 use quorarium_core::session::Session;
-use quorarium_core::session::fleet::{FleetSession, branch_file, open_range};
+use quorarium_core::session::running::fleet::{FleetSession, branch_file, open_range};
+use quorarium_engine::fleet::descriptor::RangeId;
+use quorarium_engine::fleet::record::Unrecorded;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::tr;
 use std::cell::Cell;
 
 /// Why a run is being simulated without being drawn.

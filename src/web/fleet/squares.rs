@@ -2,8 +2,8 @@
 
 use super::command::Command;
 use crate::web::action::UiAction;
-use quorarium_core::fleet::descriptor::RangeId;
-use quorarium_core::render::fleet::{Grid, Square};
+use quorarium_core::render::charts::fleet::{Grid, Square};
+use quorarium_engine::fleet::descriptor::RangeId;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};

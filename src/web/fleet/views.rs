@@ -4,19 +4,20 @@ use super::command::Command;
 use super::gauge::bar;
 use super::page::FleetPage;
 use super::squares::Squares;
+use crate::web::icons;
 use crate::web::player::header::tool;
 use crate::web::widgets::buttons::button;
 use crate::web::widgets::icon;
-use quorarium_core::fleet::descriptor::RangeId;
-use quorarium_core::fleet::history::{Health, StoreStatus};
-use quorarium_core::fleet::{SECOND, StoreId, store_name};
-use quorarium_core::language::tr;
-use quorarium_core::protocol::time::Micros;
-use quorarium_core::protocol::value::grouped;
-use quorarium_core::render::fleet::actions::Action;
-use quorarium_core::render::fleet::{Moment, Square, counted, range, seconds, state};
+use quorarium_core::render::charts::fleet::actions::Action;
+use quorarium_core::render::charts::fleet::{Moment, Square, counted, range, seconds, state};
 use quorarium_core::scenario::word::worded;
-use quorarium_core::session::sources::source_name;
+use quorarium_core::session::explaining::sources::source_name;
+use quorarium_engine::fleet::descriptor::RangeId;
+use quorarium_engine::fleet::history::{Health, StoreStatus};
+use quorarium_engine::fleet::{SECOND, StoreId, store_name};
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::value::grouped;
+use quorarium_engine::translation::tr;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -245,10 +246,10 @@ impl FleetPage {
 fn faults(moment: &Moment, name: &str, status: StoreStatus, invited: &[Action]) -> Html {
     let StoreStatus { health, since, .. } = status;
     let (data, says, statement) = match health {
-        Health::Up => (icon::POWER, tr!("Crash"), format!("crash {name}")),
-        Health::Down => (icon::RESET, tr!("Restart"), format!("restart {name}")),
-        Health::Paused => (icon::PLAY, tr!("Resume"), format!("resume {name}")),
-        Health::CutOff => (icon::LINK, tr!("Heal"), format!("heal {name}-*")),
+        Health::Up => (icons::POWER, tr!("Crash"), format!("crash {name}")),
+        Health::Down => (icons::RESET, tr!("Restart"), format!("restart {name}")),
+        Health::Paused => (icons::PLAY, tr!("Resume"), format!("resume {name}")),
+        Health::CutOff => (icons::LINK, tr!("Heal"), format!("heal {name}-*")),
     };
     let class = match health {
         _ if invited.first().is_some_and(|action| action.is(&statement)) => "btn pri",
@@ -261,7 +262,7 @@ fn faults(moment: &Moment, name: &str, status: StoreStatus, invited: &[Action]) 
                 { icon::icon(data) }<span>{ says }</span>
             </button>
             if health == Health::Up {
-                { tool(icon::SCISSORS, &tr!("Isolate {name}", name), &format!("do isolate {name}")) }
+                { tool(icons::SCISSORS, &tr!("Isolate {name}", name), &format!("do isolate {name}")) }
             } else {
                 <span class="has gone">{ format!("{} {} s", state(health), (moment.at - since).0 / SECOND.0) }</span>
             }
@@ -288,7 +289,7 @@ fn balance(moment: &Moment) -> Html {
             <p class="legend">{ tr!("When the allocator is on, it balances leaders, replicas and load across the stores.") }<span class="fair">{ tr!("fair share") }</span></p>
             <div class="listed" tabindex="0" role="group" aria-label={tr!("Balance")}>
                 <table class="balance">
-                    <thead><tr><th>{ tr!("Store") }</th>{ for measures.iter().map(|it| html! { <th>{ quorarium_core::protocol::headline::capitalised(it.noun) }</th> }) }</tr></thead>
+                    <thead><tr><th>{ tr!("Store") }</th>{ for measures.iter().map(|it| html! { <th>{ quorarium_engine::protocol::headline::capitalised(it.noun) }</th> }) }</tr></thead>
                     <tbody>{ for moment.stores().map(row) }</tbody>
                 </table>
                 <ol class="remarks" aria-label={tr!("Recent events")}>

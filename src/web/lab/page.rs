@@ -6,7 +6,7 @@ use super::state::inquiry::Help;
 use super::state::sharing::ScenarioText;
 use super::state::stall_line::Stalls;
 use super::state::suggestions::manual_step;
-use super::state::{LabState, SEED, fresh};
+use super::state::{LabState, fresh};
 use super::tools::ask::history;
 use super::tools::ask::job::Searching;
 use super::tools::ask::panel as ask;
@@ -18,19 +18,19 @@ use crate::web::action::UiAction;
 use crate::web::browser::lazy::NOT_LOADED;
 use crate::web::embed::options::Controls;
 use crate::web::keys::Key;
+use crate::web::player::address::{Addressed, Snapshot};
 use crate::web::player::header::header;
 use crate::web::player::page::{Destination, Mode, Page};
-use crate::web::player::{
-    Addressed, Playable, Remote, Snapshot, bare, built_around, lasting_player,
-};
+use crate::web::player::{Playable, Remote, bare, built_around, lasting_player};
 use crate::web::widgets::shell::lost;
 use crate::web::{browser, player};
 use gloo_timers::future::TimeoutFuture;
 use quorarium_core::catalog::find_protocol;
-use quorarium_core::language::lookup;
 use quorarium_core::link::Query;
 use quorarium_core::link::route::no_protocol;
-use quorarium_core::protocols::ProtocolEntry;
+use quorarium_core::session::editing::reader::SEED;
+use quorarium_engine::protocols::ProtocolEntry;
+use quorarium_engine::translation::lookup;
 use yew::prelude::*;
 
 /// Draws the lab of a protocol. It keeps its view options and its stashed run when the reader follows a link to another run.

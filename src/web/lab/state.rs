@@ -47,7 +47,7 @@ mod transition;
 pub mod view_model;
 pub mod view_options;
 
-use crate::web::action::{Sheet, UiAction};
+use crate::web::action::{Panel, Sheet, Spacing, UiAction};
 use crate::web::crash::{self, Notes};
 use ask::Ask;
 use console::Console;
@@ -55,32 +55,32 @@ use excursion::Excursion;
 use hands_on::HandsOn;
 use inquiry::{Inquiry, Topic};
 use playback::Playback;
-use quorarium_core::catalog::{custom, is_custom};
-use quorarium_core::language::{lookup, tr};
+use quorarium_core::catalog::custom::{self, is_custom};
 use quorarium_core::link::View;
-use quorarium_core::protocol::erased::AnyProtocol;
-use quorarium_core::protocol::time::Micros;
-use quorarium_core::render::plain::renamed;
-use quorarium_core::render::space_time::Arrangement;
-use quorarium_core::render::target::Target;
+use quorarium_core::render::layouts::plain::renamed;
+use quorarium_core::render::layouts::space_time::Arrangement;
+use quorarium_core::render::parts::target::Target;
 use quorarium_core::scenario::section::SectionKind;
 use quorarium_core::scenario::statement::Statement;
-use quorarium_core::session::capacity::full_notice;
-use quorarium_core::session::moves::Move;
-use quorarium_core::session::reader::{self as parser, READER};
-use quorarium_core::session::scene::Scene;
-use quorarium_core::session::{Session, trust};
-use quorarium_core::sim::event::EventKind;
-use quorarium_core::sim::history::HistoryPoint;
+use quorarium_core::session::Session;
+use quorarium_core::session::editing::reader as parser;
+use quorarium_core::session::editing::reader::READER;
+use quorarium_core::session::opening::trust;
+use quorarium_core::session::resolving::moves::Move;
+use quorarium_core::session::running::capacity::full_notice;
+use quorarium_core::session::showing::scene::Scene;
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::sim::event::EventKind;
+use quorarium_engine::sim::history::HistoryPoint;
+use quorarium_engine::translation::{lookup, tr};
 use reader::Reader;
 use recording::READ_ONLY;
 use run::LabRun;
 use sharing::Sharing;
 use std::rc::Rc;
 use story::Story;
-use view_options::{Panel, Spacing, ViewOptions};
-
-pub use quorarium_core::session::reader::SEED;
+use view_options::ViewOptions;
 
 /// How many more earlier steps each click on "Show more" adds.
 const EARLIER: u64 = 40;
@@ -115,7 +115,7 @@ pub struct LabState {
     pub(super) inquiry: Inquiry,
     /// How the nodes of a plain picture look, for the headline.
     #[cfg(target_arch = "wasm32")]
-    pub(crate) node_marks: Vec<quorarium_core::session::plain_contents::NodeMark>,
+    pub(crate) node_marks: Vec<quorarium_core::session::showing::plain_contents::NodeMark>,
     /// Set from the opening of a lab without a run until the reader's first action.
     fresh: Option<fresh::Fresh>,
     /// The actions that wait for the parser, which the page downloads later.

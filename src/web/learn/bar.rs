@@ -2,9 +2,10 @@
 
 use super::part::{LessonPart, RunState};
 use crate::web::action::LessonCommand;
+use crate::web::icons;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::language::tr;
 use quorarium_core::lesson::passage::Kind;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 impl LessonPart {
@@ -21,19 +22,19 @@ impl LessonPart {
         html! {
             <nav class="lesson-bar" aria-label={tr!("Lesson navigation")}>
                 <button type="button" class="btn go-back" aria-disabled={is_disabled.then_some("true")} data-do={LessonCommand::Back}>
-                    { icon(icon::LEFT) }<span>{ if run.has_moves { tr!("Undo") } else { tr!("Back") } }</span>
+                    { icon(icons::LEFT) }<span>{ if run.has_moves { tr!("Undo") } else { tr!("Back") } }</span>
                 </button>
                 { self.main_button(run) }
                 <button type="button" class="btn quiet replay" hidden={reading.is_acting() && controls.is_some() || can_restart} aria-disabled={(!run.has_movement).then_some("true")} data-do={LessonCommand::Replay}>
-                    { icon(icon::RESET) }<span>{ tr!("Replay") }</span>
+                    { icon(icons::RESET) }<span>{ tr!("Replay") }</span>
                 </button>
                 <button type="button" class="btn quiet restart" hidden={!can_restart} title={tr!("Restart part (R)")} data-do={LessonCommand::Restart}>
-                    { icon(icon::RESET) }<span>{ if is_challenge { tr!("Restart") } else { tr!("Restart part") } }</span>
+                    { icon(icons::RESET) }<span>{ if is_challenge { tr!("Restart") } else { tr!("Restart part") } }</span>
                 </button>
                 { self.progress() }
                 if controls.is_none() { { self.as_text() } }
                 <button type="button" class="btn quiet to-lab" hidden={!offers_lab} title={tr!("Open in lab")} data-do={LessonCommand::OpenInLab}>
-                    { icon(icon::STAGE) }<span>{ tr!("Open in lab") }</span>
+                    { icon(icons::STAGE) }<span>{ tr!("Open in lab") }</span>
                 </button>
                 if let Some(controls) = controls { <div class="cluster-controls">{ controls }</div> }
             </nav>
@@ -68,11 +69,11 @@ impl LessonPart {
             _ => (tr!("Continue"), LessonCommand::Continue),
         };
         let leading_icon =
-            invited.map(|(_, data)| data).or(reading.is_in_what_if().then_some(icon::RETURN));
+            invited.map(|(_, data)| data).or(reading.is_in_what_if().then_some(icons::RETURN));
         html! {
             <button type="button" class={classes!("btn", "lead-on", (!reading.has_open_goal()).then_some("pri"), scrolls.then_some("scrolls"))}
                 data-do={command} aria-describedby="caption" title={is_end.then(|| tr!("Next: {title}", title = self.next().1))}>
-                { leading_icon.map(icon) }<b>{ label }</b>if scrolls || (!reading.is_acting() && invited.is_none()) { { icon(icon::RIGHT) } }
+                { leading_icon.map(icon) }<b>{ label }</b>if scrolls || (!reading.is_acting() && invited.is_none()) { { icon(icons::RIGHT) } }
             </button>
         }
     }

@@ -2,13 +2,14 @@
 
 use super::course::OURS;
 use crate::web::browser::{self, location};
+use crate::web::icons;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::language::{lookup, tr};
 use quorarium_core::lesson::course::{COURSE, CoursePart, Entry, is_core};
 use quorarium_core::lesson::progress::Progress;
 use quorarium_core::lesson::progress::onward::Onward;
 use quorarium_core::link::lesson_source::CHAPTER;
-use quorarium_core::protocol::headline::capitalised;
+use quorarium_engine::protocol::headline::capitalised;
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 /// Draws all chapters. The one that the address names starts open, or else the one of the `next` lesson.
@@ -45,7 +46,7 @@ fn chapter(chapter: &CoursePart, open: bool, next: Option<Onward>, progress: &Pr
     html! {
         <details id={format!("chapter-{}", chapter.id())} {open}>
             <summary {onclick}>
-                { icon(icon::MORE) }
+                { icon(icons::MORE) }
                 <h2>{ lookup(chapter.title) }</h2>
                 <span class="says">{ lookup(chapter.says) }</span>
                 if core > 0 { <span class="core">{ tr!("{count} core", count = core) }</span> }

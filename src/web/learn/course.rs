@@ -2,14 +2,16 @@
 
 use super::ending::ending;
 use super::{onward, paths, storage};
+use crate::web::icons;
+use crate::web::storage::progress;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::language::{lookup, tr};
 use quorarium_core::lesson::course::{ABOUT, Listed, Outline, lessons};
 use quorarium_core::lesson::path::{LearningPath, minutes};
 use quorarium_core::lesson::progress::Progress;
 use quorarium_core::lesson::progress::onward::Onward;
 use quorarium_core::link::lesson_source::LessonSource;
 use quorarium_core::reference_pages::{REFERENCE, REFERENCE_PAGES, ReferencePage};
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 /// Stands for the built-in course where any of its lessons will do.
@@ -30,7 +32,7 @@ fn items(
     let item = |(number, lesson): (usize, &Listed)| {
         let next = next.filter(|it| it.lesson.id == lesson.id);
         let (class, dot, says) = match (progress.has_completed(lesson), next) {
-            (true, _) => ("done", icon(icon::TICK), tr!(", done")),
+            (true, _) => ("done", icon(icons::TICK), tr!(", done")),
             (false, Some(_)) => ("now", Html::default(), tr!(", next")),
             (false, None) => ("", Html::default(), ""),
         };
@@ -86,7 +88,7 @@ fn with_code(text: &str) -> Html {
 
 /// Draws the lesson list of a third-party course.
 pub fn outline(course: &LessonSource, outline: &Outline, paths: &[LearningPath]) -> Html {
-    let (progress, all) = (storage::load_progress(course), &outline.lessons);
+    let (progress, all) = (progress::load_progress(course), &outline.lessons);
     let last = storage::load_last_part(course);
     let begun = Onward::in_course(all, paths, &progress, last.as_ref());
     let next = begun.or_else(|| Onward::first(all, None, &progress));
@@ -133,7 +135,7 @@ fn sections(
 
 /// Draws the page of a path. The ending follows the lessons, except for a reader who comes from the last one.
 pub fn path(course: &LessonSource, path: &LearningPath, is_at_end: bool) -> Html {
-    let (progress, is_ours) = (storage::load_progress(course), *course == OURS);
+    let (progress, is_ours) = (progress::load_progress(course), *course == OURS);
     let ours = if is_ours { described() } else { Vec::new() };
     let with_about =
         |lesson: &Listed| ours.iter().find(|it| it.id == lesson.id).unwrap_or(lesson).clone();

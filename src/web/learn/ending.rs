@@ -1,9 +1,9 @@
 //! Draws the ending of a path: what the reader has learned, and what to do with it.
 
 use crate::web::browser;
-use quorarium_core::language::{lookup, tr};
 use quorarium_core::lesson::path::guide::{Guide, Suggestion, Target};
 use quorarium_core::link::lesson_source::{LessonSource, along};
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 /// Draws those parts of the ending that the path has. `course` is any lesson of its course.

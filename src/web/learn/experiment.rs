@@ -3,7 +3,7 @@
 use crate::web::browser::StyleSheet;
 use crate::web::experiments;
 use crate::web::widgets::loader::{Show, loader};
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 pub fn experiment(text: &str) -> Html {

@@ -3,12 +3,12 @@
 use crate::web::experiments::Experiments;
 use crate::web::lab::state::LabState;
 use crate::web::widgets::svg::image;
-use quorarium_core::language::tr;
 use quorarium_core::lesson::player::Player;
-use quorarium_core::protocol::time::Micros;
-use quorarium_core::render::diagram::Diagram;
-use quorarium_core::session::Simulation;
-use quorarium_core::session::bookmark::Bookmark;
+use quorarium_core::render::charts::diagram::Diagram;
+use quorarium_core::session::past::bookmark::Bookmark;
+use quorarium_core::session::running::simulation::Simulation;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 pub struct Figure {

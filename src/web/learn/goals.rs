@@ -2,12 +2,13 @@
 
 use super::part::{LessonPart, RunState};
 use crate::web::action::LessonCommand;
+use crate::web::icons;
 use crate::web::lab::view::named_nodes::with_marks;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::language::tr;
 use quorarium_core::lesson::passage::Passage;
 use quorarium_core::lesson::player::{Goal, Setback};
 use quorarium_core::lesson::prose::filled;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// The icon of a hint.
@@ -67,7 +68,7 @@ impl LessonPart {
         html! {
             <>
                 <div class="task">
-                    <span class="gk">if goal.is_reached { { icon(icon::TICK) } }</span>
+                    <span class="gk">if goal.is_reached { { icon(icons::TICK) } }</span>
                     <span>
                         { self.text(at, &goal.task.goal) }
                         <span class="sr">{ if goal.is_reached { tr!(" (reached)") } else { tr!(" (not reached yet)") } }</span>

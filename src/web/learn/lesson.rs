@@ -13,28 +13,30 @@ use super::part::{LessonPart, RunState};
 use crate::web::action::UiAction;
 use crate::web::browser::lazy::Lazy;
 use crate::web::experiments::Experiments;
+use crate::web::icons;
 use crate::web::keys::Key;
 use crate::web::lab::live::LiveLab;
 use crate::web::lab::state::LabState;
 use crate::web::lab::view::acts::acts;
 use crate::web::lab::view::tags::icon_of;
+use crate::web::player::address::Snapshot;
 use crate::web::player::header::header;
 use crate::web::player::page::{Destination, Page};
 use crate::web::player::presenter::NewPresenter;
-use crate::web::player::{Playable, Snapshot, built_around, player};
+use crate::web::player::{Playable, built_around, player};
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::root::Root;
 use crate::web::widgets::transport::play_button;
 use glide::Glide;
-use quorarium_core::language::tr;
 use quorarium_core::lesson::player::{Pending, Player};
 use quorarium_core::lesson::reading::Reading;
 use quorarium_core::lesson::solution::Solution;
 use quorarium_core::lesson::{Control, Detail};
 use quorarium_core::link::{Query, View};
-use quorarium_core::render::layout::Beside;
-use quorarium_core::render::target::Target;
+use quorarium_core::render::parts::layout::Beside;
+use quorarium_core::render::parts::target::Target;
 use quorarium_core::session::Session;
+use quorarium_engine::translation::tr;
 use std::cell::RefCell;
 use turns::TurnLine;
 use yew::prelude::*;
@@ -171,7 +173,7 @@ impl LabLesson {
             <>
                 if has_clock {
                     { play_button("play", state.playback.is_running(), state.playback.hold()) }
-                    <button type="button" class="btn icon" data-do="step" title={tr!("Step forward (.)")} aria-label={tr!("Step forward (.)")}>{ icon(icon::FORWARD) }</button>
+                    <button type="button" class="btn icon" data-do="step" title={tr!("Step forward (.)")} aria-label={tr!("Step forward (.)")}>{ icon(icons::FORWARD) }</button>
                 }
                 if has_acts { { acts(state, true) } }
             </>

@@ -3,11 +3,12 @@
 use super::part::LessonPart;
 use crate::web::action::LessonCommand;
 use crate::web::browser::location;
+use crate::web::icons;
 use crate::web::player::header::{Toolbar, labeled};
 use crate::web::site::lab_address;
 use crate::web::widgets::icon;
 use quorarium_core::catalog::find_protocol;
-use quorarium_core::language::{ENGLISH, lookup, tr};
+use quorarium_core::language::ENGLISH;
 use quorarium_core::lesson::Place;
 use quorarium_core::lesson::course::{
     CHALLENGES, Challenge, TRANSLATED, challenged_in, lessons, place_in_chapter,
@@ -17,6 +18,7 @@ use quorarium_core::lesson::passage::Kind;
 use quorarium_core::link::lesson_source::{ENDING, LessonSource, along, resuming};
 use quorarium_core::practice::topics::taught_in;
 use quorarium_core::reference_pages::ReferencePage;
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 const LINES: &str = "M5 6h14M5 10h14M5 14h14M5 18h8";
@@ -148,7 +150,7 @@ impl LessonPart {
             Some(address) => html! { <a class="btn" href={address}>{ tr!("Open") }</a> },
             None => labeled(
                 "btn",
-                icon::STAGE,
+                icons::STAGE,
                 tr!("Open in lab"),
                 &String::from(LessonCommand::OpenInLab),
             ),
@@ -255,7 +257,7 @@ impl LessonPart {
         let Some(protocol) = protocol else { return Html::default() };
         html! {
             if self.is_built_in_translation() {
-                <div class="to-translated-lab"><a class="btn" href={lab_address(protocol)} {target}>{ icon::icon(icon::STAGE) }{ tr!("Try it yourself in the lab") }</a></div>
+                <div class="to-translated-lab"><a class="btn" href={lab_address(protocol)} {target}>{ icon::icon(icons::STAGE) }{ tr!("Try it yourself in the lab") }</a></div>
             }
         }
     }

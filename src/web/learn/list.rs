@@ -3,16 +3,16 @@
 use super::chapters::{chapters, core_mark};
 use super::course::OURS;
 use super::{onward, paths, storage};
-use crate::web::browser;
+use crate::web::storage::progress;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::language::{lookup, tr};
-use quorarium_core::lesson::course::{CHALLENGES, Challenge};
-use quorarium_core::lesson::course::{Listed, Overview, listed};
+use crate::web::{browser, icons};
+use quorarium_core::lesson::course::{CHALLENGES, Challenge, Listed, Overview, listed};
 use quorarium_core::lesson::path::LearningPath;
 use quorarium_core::lesson::progress::Progress;
 use quorarium_core::lesson::progress::onward::Onward;
 use quorarium_core::lesson::progress::record::Record;
 use quorarium_core::reference_pages::REFERENCE_PAGES;
+use quorarium_engine::translation::{lookup, tr};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -33,7 +33,7 @@ pub fn List(Props { chapter }: &Props) -> Html {
     });
 
     let (lessons, paths) = (listed(), LearningPath::built_in());
-    let (progress, last) = (storage::load_progress(&OURS), storage::load_last_part(&OURS));
+    let (progress, last) = (progress::load_progress(&OURS), storage::load_last_part(&OURS));
     let begun = Onward::in_course(&lessons, &paths, &progress, last.as_ref());
     let first = lessons.iter().find(|it| it.id == Overview::FIRST.id);
     let first = first.filter(|it| !progress.has_completed(it)).map(|lesson| {
@@ -96,7 +96,7 @@ fn overviews(lessons: &[Listed], progress: &Progress) -> Html {
         let is_done = lessons.iter().any(|it| it.id == overview.id && progress.has_completed(it));
         html! {
             <a class="btn" href={overview.address()}>
-                if is_done { { icon(icon::TICK) } }
+                if is_done { { icon(icons::TICK) } }
                 { overview.protocol }
                 if is_done { <span class="sr">{ tr!(", done") }</span> }
             </a>
@@ -133,13 +133,13 @@ fn reference_links() -> Html {
 }
 
 fn fold(title: &str, content: Html) -> Html {
-    html! { <details><summary>{ icon(icon::MORE) }{ title }</summary>{ content }</details> }
+    html! { <details><summary>{ icon(icons::MORE) }{ title }</summary>{ content }</details> }
 }
 
 /// Merges a code into this browser's progress, and says what came of that.
 fn import(code: &str) -> Result<&'static str, &'static str> {
     let other: Record = code.parse()?;
-    storage::update_record(|all| all.merge(&other));
+    progress::update_record(|all| all.merge(&other));
 
     let ours = other.of("");
     let is_solved = |challenge: &Challenge| ours.has(challenge.lesson, challenge.part - 1);
@@ -169,7 +169,7 @@ fn transfer(outcome: &UseStateHandle<&'static str>) -> Html {
                 { tr!("Safari may delete your progress after a week without a visit, so keep a copy of the code.") }</p>
             <label class="coderow">
                 <span>{ tr!("Your progress code") }</span>
-                <input class="field mono" readonly=true value={storage::load_record().to_string()} />
+                <input class="field mono" readonly=true value={progress::load_record().to_string()} />
             </label>
             <form class="coderow" {onsubmit}>
                 <label for="code">{ tr!("Code from another browser") }</label>

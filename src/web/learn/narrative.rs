@@ -4,17 +4,18 @@
 
 use super::part::{LessonPart, RunState};
 use crate::web::action::LessonCommand;
+use crate::web::icons;
 use crate::web::lab::view::named_nodes::with_marks;
 use crate::web::lab::view::what_if::notes;
 use crate::web::language::authored;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::language::{lookup, tr};
 use quorarium_core::lesson::Block;
 use quorarium_core::lesson::passage::{Kind, Passage};
 use quorarium_core::lesson::player::ShownBlock;
 use quorarium_core::lesson::prose::{Prose, Text, plain};
 use quorarium_core::lesson::reading::Heading;
-use quorarium_core::wording::word_count;
+use quorarium_engine::translation::{lookup, tr};
+use quorarium_engine::wording::word_count;
 use yew::prelude::*;
 
 /// The most words of a paragraph that an audience can read from a slide.
@@ -289,7 +290,7 @@ impl LessonPart {
 
     fn goal_reached(&self) -> Html {
         html! {
-            <p class="outcome"><b class="judged right">{ icon(icon::TICK) }{ tr!("Goal reached") }</b>{ " " }{ self.save_button() }</p>
+            <p class="outcome"><b class="judged right">{ icon(icons::TICK) }{ tr!("Goal reached") }</b>{ " " }{ self.save_button() }</p>
         }
     }
 }

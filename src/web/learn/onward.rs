@@ -2,19 +2,22 @@
 
 use super::course::OURS;
 use super::storage;
+use crate::web::icons;
+use crate::web::storage::progress;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::language::{lookup, tr};
 use quorarium_core::lesson::course::listed;
 use quorarium_core::lesson::path::LearningPath;
 use quorarium_core::lesson::progress::onward::Onward;
 use quorarium_core::link::lesson_source::LessonSource;
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 /// Draws the start page's card for the built-in course, or nothing if there is no lesson to continue.
 pub fn continue_card() -> Html {
     let (lessons, paths) = (listed(), LearningPath::built_in());
     let last = storage::load_last_part(&OURS);
-    let onward = Onward::in_course(&lessons, &paths, &storage::load_progress(&OURS), last.as_ref());
+    let onward =
+        Onward::in_course(&lessons, &paths, &progress::load_progress(&OURS), last.as_ref());
 
     onward.map(|it| card(&OURS, &it, "btn")).unwrap_or_default()
 }
@@ -39,7 +42,7 @@ pub(super) fn offer([title, detail, label]: [&str; 3], href: String, class: &'st
     html! {
         <div class="continue">
             <p id="continued"><b>{ title }</b>{ " " }<span>{ detail }</span></p>
-            <a {class} {href} aria-describedby="continued">{ label }{ icon(icon::ONWARD) }</a>
+            <a {class} {href} aria-describedby="continued">{ label }{ icon(icons::ONWARD) }</a>
         </div>
     }
 }

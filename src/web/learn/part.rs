@@ -1,8 +1,8 @@
 //! A part of a lesson on the page, whichever kind of cluster it is played on. The core's `Reading` has the reader's place in it.
 
+use super::order;
 use super::score::{self, Grader};
 use super::sight::{Sight, Wanted};
-use super::{order, storage};
 use crate::web::action::{LessonCommand, UiAction};
 use crate::web::browser::{self, files, location};
 use crate::web::embed::parent::{Event, post};
@@ -11,18 +11,20 @@ use crate::web::lab::state::excursion::what_if::WhatIfWords;
 use crate::web::player::Remote;
 use crate::web::player::page::{Destination, Page};
 use crate::web::present::visit_presenting;
-use quorarium_core::language::tr;
+use crate::web::storage::progress;
 use quorarium_core::lesson::passage::Kind;
-use quorarium_core::lesson::player::{Pending, Player, Simulation};
+use quorarium_core::lesson::player::{Pending, Player};
 use quorarium_core::lesson::progress::Progress;
 use quorarium_core::lesson::prose::LinkTarget;
 use quorarium_core::lesson::reading::Reading;
 use quorarium_core::lesson::solution::Solution;
 use quorarium_core::lesson::{Detail, Lesson};
 use quorarium_core::link::lesson_source::LessonSource;
-use quorarium_core::protocol::options::{OptionSpec, OptionValue};
 use quorarium_core::scenario::evaluate::Facts;
-use quorarium_core::session::plain_contents::NodeMark;
+use quorarium_core::session::running::simulation::Simulation;
+use quorarium_core::session::showing::plain_contents::NodeMark;
+use quorarium_engine::protocol::options::{OptionSpec, OptionValue};
+use quorarium_engine::translation::tr;
 use std::rc::Rc;
 use yew::Callback;
 
@@ -105,7 +107,7 @@ impl LessonPart {
         let is_going_back = arrival == Some(Arrival::Back);
 
         // A reader who goes through a lesson once more should not land at the end of each part.
-        let progress = storage::load_progress(&source);
+        let progress = progress::load_progress(&source);
         if let Some(keeper) = page.keeper.as_ref().filter(|_| arrival.is_some()) {
             let is_old = keeper.unclaimed_age().is_some_and(|age| age > SITTING_MS);
             if is_going_back || !is_old || !progress.has(&lesson.id, at) {
@@ -348,7 +350,7 @@ impl LessonPart {
             self.reading.is_done()
         };
         if is_own && is_done && self.progress.add(&self.lesson.id, self.at) {
-            storage::save_progress(&self.source, &self.progress);
+            progress::save_progress(&self.source, &self.progress);
             post(&Event::Checkpoint { lesson: &self.lesson.id, part: self.at + 1 });
             score::report(&self.lesson.id);
         }

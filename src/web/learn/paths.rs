@@ -1,9 +1,9 @@
 //! Draws the paths through a course, and the reader's progress along one of them.
 
-use quorarium_core::language::{lookup, tr};
 use quorarium_core::lesson::path::LearningPath;
 use quorarium_core::lesson::progress::Progress;
 use quorarium_core::link::lesson_source::{LessonSource, along};
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 /// True if the reader has completed any part of a path.

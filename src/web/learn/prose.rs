@@ -2,14 +2,15 @@
 
 use super::part::LessonPart;
 use crate::web::action::{LessonCommand, UiAction};
+use crate::web::icons;
 use crate::web::language::{authored, present};
 use crate::web::widgets::icon::{self, icon};
 use quorarium_core::catalog::find_protocol;
-use quorarium_core::language::{lookup, tr};
 use quorarium_core::lesson::course::headword;
 use quorarium_core::lesson::exercise::links::exercise_address;
 use quorarium_core::lesson::prose::{Inline, LinkTarget, Prose, Text};
-use quorarium_core::protocols::ProtocolEntry;
+use quorarium_engine::protocols::ProtocolEntry;
+use quorarium_engine::translation::{lookup, tr};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -93,7 +94,7 @@ impl LessonPart {
                 html! { <a class="web" href={exercise_address(name, &self.lesson, &self.source)} target="_blank">{ inside(text) }</a> }
             }
             Inline::Link(text, LinkTarget::Find(name)) => {
-                html! { <a class="web finds" href={quorarium_core::find::address(name)} target="_blank">{ icon(icon::SEARCH) }{ inside(text) }</a> }
+                html! { <a class="web finds" href={quorarium_core::find::address(name)} target="_blank">{ icon(icons::SEARCH) }{ inside(text) }</a> }
             }
             Inline::Link(text, LinkTarget::Web(address)) if address.starts_with("https://") => {
                 html! { <a class="web" href={address.clone()} rel="noopener" target="_blank">{ inside(text) }</a> }

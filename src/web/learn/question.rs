@@ -2,11 +2,12 @@
 
 use super::part::LessonPart;
 use crate::web::action::LessonCommand;
+use crate::web::icons;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::language::tr;
 use quorarium_core::lesson::Choice;
 use quorarium_core::lesson::passage::Kind;
 use quorarium_core::lesson::player::{Outcome, Question, ShownBlock};
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 impl LessonPart {
@@ -58,7 +59,7 @@ impl LessonPart {
         let is_correct = question.chosen == Some(index);
         let verdict = if is_correct { tr!("Correct") } else { tr!("Right answer") };
         let right = html! {
-            <><b class="judged right">{ icon(icon::TICK) }{ verdict }{ ":" }</b>{ " " }{ text(&choices[index].says) }</>
+            <><b class="judged right">{ icon(icons::TICK) }{ verdict }{ ":" }</b>{ " " }{ text(&choices[index].says) }</>
         };
         let reason = text(&choices[index].why);
 
@@ -67,7 +68,7 @@ impl LessonPart {
             Some(wrong) => html! {
                 <div class="feedback">
                     <p class="mistake">
-                        <b class="judged">{ icon(icon::CROSS) }<span class="sr">{ tr!("Incorrect") }{ ". " }</span>{ tr!("You chose:") }</b>
+                        <b class="judged">{ icon(icons::CROSS) }<span class="sr">{ tr!("Incorrect") }{ ". " }</span>{ tr!("You chose:") }</b>
                         { " " }{ text(&wrong.says) }
                     </p>
                     <p class="weighty">{ text(&wrong.why) }</p>

@@ -3,9 +3,10 @@
 //! The score is the fraction of the goals that the reader's solutions reach. The LMS stores the solutions as the state, and
 //! they are graded again when it sends them back. A frame is one exercise, so only its first lesson is scored.
 
-use super::{Code, code, storage};
+use super::{Code, code};
 use crate::web::browser::location;
 use crate::web::embed::splice::{self, State};
+use crate::web::storage::progress;
 use quorarium_core::lesson::Lesson;
 use quorarium_core::lesson::progress::Progress;
 use quorarium_core::lesson::solution::{Grade, Solution};
@@ -58,7 +59,7 @@ async fn restore(lesson: Rc<Lesson>, source: LessonSource, state: State) {
             Err(_) => {}
         }
     }
-    storage::save_progress(&source, &state.progress.parse::<Progress>().unwrap_or_default());
+    progress::save_progress(&source, &state.progress.parse::<Progress>().unwrap_or_default());
     report(&lesson.id);
 }
 
@@ -91,7 +92,7 @@ pub fn report(id: &str) {
         else {
             return;
         };
-        let progress = storage::load_progress(source);
+        let progress = progress::load_progress(source);
         let (done, all) = match lesson.goals() {
             0 => (progress.count(id), lesson.own_parts()),
             goals => (reached.len(), goals),

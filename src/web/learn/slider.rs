@@ -2,7 +2,7 @@
 
 use super::part::LessonPart;
 use crate::web::action::LessonCommand;
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 impl LessonPart {

@@ -12,8 +12,6 @@ use quorarium_core::link::lesson_source::{LessonSource, RESUME};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-pub use crate::web::storage::progress::{load_progress, load_record, save_progress, update_record};
-
 /// The name under which the built-in course's last part is stored. Another course adds its folder.
 const LAST_PART: &str = "quorarium-last-part";
 

@@ -1,16 +1,15 @@
 //! Keeps the address in step with what a page shows.
 
-use super::address::{self, Code, at_first_stop};
+use super::address::{self, Addressed, Code, Keep, Snapshot, at_first_stop};
 use super::component::{Message, Player};
 use super::page::Mode;
-use super::{Addressed, Keep, Snapshot};
 use crate::web::action::Sheet;
 use crate::web::browser::lazy::NOT_LOADED;
 use crate::web::browser::location;
 use crate::web::storage::{is_losing_texts, saved_work};
 use gloo_timers::callback::Timeout;
-use quorarium_core::language::tr;
 use quorarium_core::link::Query;
+use quorarium_engine::translation::tr;
 
 /// How long the address waits after a change, in milliseconds, because browsers limit how often it may be replaced.
 const REST_MS: u32 = 500;

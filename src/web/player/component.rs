@@ -1,5 +1,6 @@
 //! The player's component: it passes actions, keys and frames to a page, and keeps the address up to date.
 
+use super::address::Snapshot;
 use super::address_bar::{AddressBar, Made, Then};
 use super::embedded::{Frame, Reported};
 use super::focused_button::FocusedButton;
@@ -7,7 +8,7 @@ use super::page::{Mode, Page};
 use super::presenter::Presenter;
 use super::shell::StoredShell;
 use super::unfinished::Unfinished;
-use super::{Layout, Playable, Remote, Shell, Snapshot, bare, dialogs, search};
+use super::{Layout, Playable, Remote, Shell, bare, dialogs, search};
 use crate::web::action::{Commands, CommonTask, Sheet, UiAction};
 use crate::web::browser::{self, listen};
 use crate::web::dom_events::{self, Pressed};
@@ -16,8 +17,8 @@ use crate::web::widgets::dialog::{follow_sheet, place_menu};
 use crate::web::{crash, keys};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
-use quorarium_core::language::in_english;
 use quorarium_core::link::Query;
+use quorarium_engine::translation::in_english;
 use std::any::Any;
 use std::cell::Cell;
 use std::rc::Rc;
@@ -464,7 +465,9 @@ impl Player {
             self.next_frame = Some(self.request_frame());
         }
         sheet.and_then(|_| self.remote.load(dialogs::CODE));
-        sheet.filter(|it| *it == Sheet::Search).and_then(|_| self.remote.load(search::CODE));
+        sheet
+            .filter(|it| *it == Sheet::Search)
+            .and_then(|_| self.remote.load(search::results::CODE));
         match self.shown.is_presenting.then(|| self.page.presenter()).flatten() {
             None => self.presenter = None,
             Some(chunk) if self.presenter.is_none() => {

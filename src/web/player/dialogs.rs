@@ -14,10 +14,10 @@ use crate::web::browser::location;
 use crate::web::keys::KEYS;
 use crate::web::widgets::dialog::{STYLE, frame};
 use crate::web::widgets::still_buttons::Stills;
-use quorarium_core::language::{msg, tr};
 use quorarium_core::link::Query;
 use quorarium_core::scenario::drawing::PictureChoice;
-use quorarium_core::session::bookmark::Bookmark;
+use quorarium_core::session::past::bookmark::Bookmark;
+use quorarium_engine::translation::{msg, tr};
 use yew::prelude::*;
 
 /// Draws the open sheet.
@@ -68,7 +68,8 @@ fn sheet(player: &Player) -> Html {
         (Sheet::Report, _) => (tr!("Report a problem"), report(&linked(player))),
         (Sheet::Search, own) => {
             let (query, remote) = (&player.shown.search, &player.remote);
-            let results = remote.loaded(search::CODE).map(|it| it(query, Some((&**page, remote))));
+            let results =
+                remote.loaded(search::results::CODE).map(|it| it(query, Some((&**page, remote))));
             (tr!("Search"), search(query, results, own.map(|it| it.1)))
         }
         (Sheet::Labs | Sheet::Practice | Sheet::Teach | Sheet::Language | Sheet::Menu, _) => {

@@ -1,15 +1,15 @@
 //! How a page reaches its player, and how the results of its asynchronous work get back to it.
 
-use super::address::in_lab;
+use super::address::{Addressed, Snapshot, in_lab};
 use super::component::{Message, Player};
 use super::page::{Mode, Page};
-use super::{Addressed, Playable, Snapshot, bare, find};
+use super::{Playable, bare, find};
 use crate::web::action::{Sheet, UiAction};
 use crate::web::browser::lazy::{Arrival, Chunks, Lazy, Loading};
 use crate::web::browser::{self, files, location};
 use crate::web::widgets::editor::Rejected;
-use quorarium_core::language::{lookup, tr};
 use quorarium_core::scenario::diagnostic::Diagnostic;
+use quorarium_engine::translation::{lookup, tr};
 use std::any::Any;
 use std::cell::RefCell;
 use std::marker::PhantomData;

@@ -2,14 +2,14 @@
 
 use crate::web::action::Sheet;
 use crate::web::browser::location;
-use crate::web::language;
 use crate::web::widgets::icon::{self, brand, icon};
 use crate::web::widgets::transport::button;
-use quorarium_core::language::tr;
+use crate::web::{icons, language};
 use quorarium_core::lesson::course::challenged_in;
 use quorarium_core::link::route::Route;
-use quorarium_core::session::branch_name::shown_name;
-use quorarium_core::session::consequences::rules_off_label;
+use quorarium_core::session::running::branch_name::shown_name;
+use quorarium_core::session::showing::consequences::rules_off_label;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// A page's own part of the header.
@@ -37,10 +37,10 @@ pub fn header(toolbar: Option<Toolbar>, open: Option<Sheet>) -> Html {
                     if let Some(notice) = language::notice() {
                         <small class="dim untranslated" lang={language::present()}>{ notice }</small>
                     }
-                    { tool(icon::SEARCH, tr!("Search (/)"), "sheet search") }
-                    if can_share { { labeled("btn quiet", icon::SHARE, tr!("Share"), "sheet share") } }
+                    { tool(icons::SEARCH, tr!("Search (/)"), "sheet search") }
+                    if can_share { { labeled("btn quiet", icons::SHARE, tr!("Share"), "sheet share") } }
                     { menu_button(Sheet::Menu, open, "btn icon quiet overflow", "keys language report invariants ask-panel", html! {
-                        <>{ icon(icon::DOTS) }{ icon(icon::MENU) }<span class="sr">{ tr!("Menu") }</span></>
+                        <>{ icon(icons::DOTS) }{ icon(icons::MENU) }<span class="sr">{ tr!("Menu") }</span></>
                     }) }
                 </div>
             }
@@ -152,7 +152,7 @@ pub fn rules_off_chip(ids: &[&str], action: &'static str) -> Option<Html> {
 pub(crate) fn warning_chip(label: String, title: String, action: &'static str) -> Html {
     html! {
         <button type="button" class="btn rule-off" {title} data-do={action}>
-            { icon(icon::CROSS) }<span>{ label }</span>
+            { icon(icons::CROSS) }<span>{ label }</span>
         </button>
     }
 }

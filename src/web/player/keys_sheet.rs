@@ -1,6 +1,6 @@
 //! The list of keyboard shortcuts, and the switch that turns single-key shortcuts off.
 
-use quorarium_core::language::{lookup, tr};
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 /// The sheet for these keys and their effects.

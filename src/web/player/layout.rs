@@ -8,7 +8,7 @@ use crate::web::action::CommonTask;
 use crate::web::widgets::dialog::notice;
 use crate::web::widgets::root::Root;
 use crate::web::widgets::transport::{Jumps, play_button, transport};
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 impl Player {

@@ -2,13 +2,14 @@
 
 use crate::web::action::Sheet;
 use crate::web::browser::{self, location};
-use crate::web::language;
 use crate::web::site::{self, Entry};
 use crate::web::widgets::dialog::{item, linked_item};
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::language::{LANGUAGES, lookup, tr};
+use crate::web::{icons, language};
+use quorarium_core::language::LANGUAGES;
 use quorarium_core::link::route::Route;
 use quorarium_core::reference_pages::REFERENCE;
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 /// What the page offers to a teacher.
@@ -51,12 +52,12 @@ fn teach(Teaching { has_story, can_present, handout, studio }: Teaching) -> Html
     html! {
         <>
             <div class="items">
-                if has_story { { item(icon::FLAG, tr!("Story"), "", "story stops") } }
-                if can_present { { item(icon::SCREEN, tr!("Present"), "", "present") } }
-                if let Some(address) = handout { { linked_item(icon::TABLES, tr!("Print"), address, "close") } }
-                { linked_item(icon::COPY, tr!("Embed"), studio.unwrap_or_else(|| "#/studio".to_string()), "close") }
+                if has_story { { item(icons::FLAG, tr!("Story"), "", "story stops") } }
+                if can_present { { item(icons::SCREEN, tr!("Present"), "", "present") } }
+                if let Some(address) = handout { { linked_item(icons::TABLES, tr!("Print"), address, "close") } }
+                { linked_item(icons::COPY, tr!("Embed"), studio.unwrap_or_else(|| "#/studio".to_string()), "close") }
             </div>
-            <div class="items">{ for site::teaching().into_iter().zip([icon::BOOK, icon::PEN, icon::TICK, icon::GLOBE]).map(page) }</div>
+            <div class="items">{ for site::teaching().into_iter().zip([icons::BOOK, icons::PEN, icons::TICK, icons::GLOBE]).map(page) }</div>
         </>
     }
 }
@@ -68,23 +69,23 @@ fn everything_else(own: Html, has_teach_menu: bool) -> Html {
         <>
             if is_hidden(".site nav") {
                 <div class="items">
-                    { linked_item(icon::BOOK, tr!("Learn"), "#/learn".to_string(), "close") }
-                    { item(icon::BOLT, tr!("Labs"), "", "sheet labs") }
-                    { item(icon::PEN, tr!("Practice"), "", "sheet practice") }
+                    { linked_item(icons::BOOK, tr!("Learn"), "#/learn".to_string(), "close") }
+                    { item(icons::BOLT, tr!("Labs"), "", "sheet labs") }
+                    { item(icons::PEN, tr!("Practice"), "", "sheet practice") }
                     if has_teach_menu {
-                        { item(icon::SCREEN, tr!("Teach"), "", "sheet teach") }
+                        { item(icons::SCREEN, tr!("Teach"), "", "sheet teach") }
                     } else {
-                        { linked_item(icon::SCREEN, tr!("Teach"), "#/teach".to_string(), "close") }
+                        { linked_item(icons::SCREEN, tr!("Teach"), "#/teach".to_string(), "close") }
                     }
-                    if is_hidden(".top [data-do='sheet search']") { { item(icon::SEARCH, tr!("Search"), "", "sheet search") } }
+                    if is_hidden(".top [data-do='sheet search']") { { item(icons::SEARCH, tr!("Search"), "", "sheet search") } }
                 </div>
             }
             <div class="items">
                 { own }
-                { item(icon::TABLES, tr!("Keyboard shortcuts"), "?", "sheet keys") }
-                { item(icon::GLOBE, tr!("Language"), language::name(), "sheet language") }
-                { item(icon::THEME, tr!("Toggle dark mode"), "", "theme") }
-                { item(icon::FLAG, tr!("Report a problem"), "", "sheet report") }
+                { item(icons::TABLES, tr!("Keyboard shortcuts"), "?", "sheet keys") }
+                { item(icons::GLOBE, tr!("Language"), language::name(), "sheet language") }
+                { item(icons::THEME, tr!("Toggle dark mode"), "", "theme") }
+                { item(icons::FLAG, tr!("Report a problem"), "", "sheet report") }
             </div>
             { manual() }
         </>
@@ -101,9 +102,9 @@ fn manual() -> Html {
         if location::has_manual() {
             <div class="items">
                 if let Some(file) = site::help(&Route::parse(&location::fragment())) {
-                    { manual_link(icon::HELP, tr!("Help for this page"), file) }
+                    { manual_link(icons::HELP, tr!("Help for this page"), file) }
                 }
-                { manual_link(icon::BOOK, tr!("Manual"), "index.html") }
+                { manual_link(icons::BOOK, tr!("Manual"), "index.html") }
             </div>
         }
     }
@@ -145,9 +146,9 @@ fn languages() -> Html {
                 <p>
                     { tr!("These translations are model-written, and may have mistakes. To correct one, report it or edit the language's file.") }
                 </p>
-                { item(icon::FLAG, tr!("Report a problem"), "", "sheet report") }
+                { item(icons::FLAG, tr!("Report a problem"), "", "sheet report") }
                 if location::has_manual() {
-                    { manual_link(icon::PEN, tr!("Correct a translation"), "languages.html#correcting-a-translation") }
+                    { manual_link(icons::PEN, tr!("Correct a translation"), "languages.html#correcting-a-translation") }
                 }
             </div>
         </>

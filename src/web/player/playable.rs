@@ -1,21 +1,22 @@
 //! What a page has to provide so that the player can show, share, present and embed it.
 
+use super::Shell;
+use super::address::{Addressed, Snapshot};
 use super::header::Toolbar;
 use super::page::Page;
 use super::presenter::{self, NewPresenter};
 use super::share::Offer;
-use super::{Addressed, Shell, Snapshot};
 use crate::web::action::{Sheet, UiAction};
 use crate::web::browser::lazy::Lazy;
 use crate::web::keys::Key;
 use crate::web::widgets::root::Root;
 use crate::web::widgets::still_buttons::Stills;
 use crate::web::widgets::transport::Speeds;
-use quorarium_core::language::tr;
 use quorarium_core::link::Query;
-use quorarium_core::protocol::time::Micros;
-use quorarium_core::render::space_time::Arrangement;
+use quorarium_core::render::layouts::space_time::Arrangement;
 use quorarium_core::session::Session;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::tr;
 use std::any::Any;
 use yew::prelude::*;
 

@@ -11,7 +11,7 @@ use crate::web::embed::options::content_of;
 use crate::web::language;
 use crate::web::widgets::buttons::button;
 use crate::web::widgets::dialog::notice;
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// What an embed needs to know in order to retry.

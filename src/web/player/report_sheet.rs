@@ -3,9 +3,9 @@
 use super::share::{Shared, copyable, save};
 use crate::web::browser::location;
 use crate::web::problem_report::{details, new_issue};
-use quorarium_core::language::{lookup, tr};
 use quorarium_core::link::Query;
 use quorarium_core::repository_url;
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 /// The sheet's content.

@@ -3,12 +3,10 @@
 mod perform;
 pub mod results;
 
-pub(crate) use results::CODE;
-
 use super::Remote;
 use crate::web::action::CommonTask;
 use crate::web::{browser, dom_events};
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 use std::cell::Cell;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};

@@ -10,8 +10,8 @@ use crate::web::embed::{host, snippets};
 use crate::web::language;
 use crate::web::widgets::buttons::button;
 use crate::web::widgets::still_buttons::{StillButtons, Stills};
-use quorarium_core::language::{lookup, msg, tr};
-use quorarium_core::render::stylesheet::with_fixed_theme;
+use quorarium_core::render::markup::stylesheet::with_fixed_theme;
+use quorarium_engine::translation::{lookup, msg, tr};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

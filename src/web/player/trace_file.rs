@@ -2,8 +2,8 @@
 
 use crate::web::browser::files;
 use crate::web::browser::lazy::{Loading, NOT_LOADED, lazy, load_protocols};
-use quorarium_core::language::{lookup, tr};
 use quorarium_core::trace::{self, Names};
+use quorarium_engine::translation::{lookup, tr};
 use web_sys::File;
 
 /// The page does not respond while it checks a trace, so its limit is lower than the command line's.

@@ -3,11 +3,12 @@
 use super::attempt::Attempt;
 use super::figures::{Logs, figure, message};
 use super::page::Command;
+use crate::web::icons;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::measured::Measured;
-use quorarium_core::language::{lookup, tr};
 use quorarium_core::practice::problem::{Figure, LogRow, Part, Problem};
-use quorarium_core::session::sources::source_name;
+use quorarium_core::session::explaining::sources::source_name;
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 /// A label of up to this many characters gets a column of its own. A longer one stands above its choices.
@@ -101,7 +102,7 @@ impl Sheet<'_> {
                     if is_revealed { { explanation(part) } } else { { choices(index, part, choice) } }
                 </div>
                 if is_revealed {
-                    <button type="button" class="btn show-me" data-do={Command::Show(index)}>{ icon(icon::PLAY) }{ tr!("Show me") }</button>
+                    <button type="button" class="btn show-me" data-do={Command::Show(index)}>{ icon(icons::PLAY) }{ tr!("Show me") }</button>
                 }
             </div>
         }
@@ -129,7 +130,7 @@ fn marking(part: &Part, choice: usize) -> Html {
     };
     html! {
         <p class="marking">
-            { icon(if is_right { icon::TICK } else { icon::CROSS }) }
+            { icon(if is_right { icons::TICK } else { icons::CROSS }) }
             <b>{ if is_right { tr!("Correct") } else { tr!("Incorrect") } }</b>{ " " }<span>{ said }</span>
         </p>
     }

@@ -2,10 +2,11 @@
 
 use super::page::{Command, Place, Practice, minute, planner};
 use super::record::{GOAL, Outcome};
+use crate::web::icons;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::language::{lookup, tr};
 use quorarium_core::lesson::course::lessons;
 use quorarium_core::practice::problem::Problem;
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 /// Tells the student that the problem is not new.
@@ -19,7 +20,7 @@ pub fn reminder(page: &Practice) -> Html {
         true => tr!("You missed this problem earlier. Try it again."),
         false => return Html::default(),
     };
-    html! { <p class="reminder">{ icon(icon::RESET) }{ text }</p> }
+    html! { <p class="reminder">{ icon(icons::RESET) }{ text }</p> }
 }
 
 pub fn footer(page: &Practice, problem: &Problem, place: Place) -> Html {
@@ -40,7 +41,7 @@ pub fn footer(page: &Practice, problem: &Problem, place: Place) -> Html {
                 if is_revealed && is_page { { progress(page) } }
                 if is_revealed { <p>{ &problem.takeaway }</p> }
                 if is_revealed && is_page {
-                    <button type="button" class="btn" data-do={Command::Ask}>{ icon(icon::FORK) }{ tr!("Ask “Can this happen?” about this cluster") }</button>
+                    <button type="button" class="btn" data-do={Command::Ask}>{ icon(icons::FORK) }{ tr!("Ask “Can this happen?” about this cluster") }</button>
                 }
                 if place != Place::Slide { { lesson_link(page) } }
             </div>
@@ -112,15 +113,15 @@ fn lesson_link(page: &Practice) -> Option<Html> {
 /// Check, or the way to the next problem once the answers are shown.
 fn buttons(page: &Practice) -> Html {
     let (command, data, label) = match page.visit.is_review {
-        true => (Command::Review, icon::ONWARD, tr!("Next problem")),
-        false => (Command::Another, icon::RESET, tr!("Another like this")),
+        true => (Command::Review, icons::ONWARD, tr!("Next problem")),
+        false => (Command::Another, icons::RESET, tr!("Another like this")),
     };
     match page.attempt.is_revealed {
         true => {
             html! { <button type="button" class="btn lg pri" data-do={command}>{ icon(data) }{ label }</button> }
         }
         false => {
-            html! { <button type="submit" class="btn lg pri">{ icon(icon::TICK) }{ tr!("Check") }</button> }
+            html! { <button type="submit" class="btn lg pri">{ icon(icons::TICK) }{ tr!("Check") }</button> }
         }
     }
 }

@@ -15,9 +15,9 @@ use quorarium_core::assist::check;
 use quorarium_core::link::{Link, Query};
 use quorarium_core::practice::topics::TOPICS;
 use quorarium_core::practice::{families, find_family, still};
-use quorarium_core::render::stylesheet::{Theme, stylesheet};
+use quorarium_core::render::markup::stylesheet::{Theme, stylesheet};
 use quorarium_core::scenario::diagnostic::Diagnostic;
-use quorarium_core::session::open::open_scenario;
+use quorarium_core::session::opening::open::open_scenario;
 use standalone::assert_standalone;
 use std::collections::BTreeSet;
 

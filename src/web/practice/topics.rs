@@ -3,9 +3,10 @@
 use super::page::{Command, Practice};
 use super::record::GOAL;
 use super::visit::{Visit, missed};
+use crate::web::icons;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::language::{lookup, tr};
 use quorarium_core::practice::{Family, Group, families};
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 /// How many missed problems the list names.
@@ -75,7 +76,7 @@ fn to_ask_again(page: &Practice) -> Html {
     };
     html! {
         <details class="missed">
-            <summary>{ summary }{ icon(icon::MORE) }</summary>
+            <summary>{ summary }{ icon(icons::MORE) }</summary>
             <ul>{ for all.iter().take(MISSED_LISTED).map(item) }</ul>
             if all.len() > MISSED_LISTED {
                 <p>{ tr!("The mixed review asks these and {count} more.", count = all.len() - MISSED_LISTED) }</p>
@@ -91,7 +92,7 @@ pub fn menu_button(page: &Practice) -> Html {
         <button type="button" class="btn chooser" aria-controls="topics" aria-expanded={page.shows_topics.to_string()} data-do={Command::Topics}>
             { tr!("Topics") }{ squares(page.record.solved(page.visit.family.id)) }
             if count > 0 { <small>{ tr!("{count} to retry", count) }</small> }
-            { icon(icon::MORE) }
+            { icon(icons::MORE) }
         </button>
     }
 }

@@ -1,9 +1,9 @@
 //! Which problem to show: the one that an address names, or else the one that the student should try next.
 
 use super::record::{GOAL, Id, Record};
-use quorarium_core::language::tr;
 use quorarium_core::link::{Link, Query, quotable};
 use quorarium_core::practice::{Family, families, find_family};
+use quorarium_engine::translation::tr;
 
 /// New problems have seeds below this number, which keeps their links short enough to type.
 const SEEDS: u32 = 100_000;

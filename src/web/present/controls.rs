@@ -2,9 +2,10 @@
 
 use super::command::Command;
 use super::presentation::Presentation;
+use crate::web::icons;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::transport::{button, play_button};
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 const NOTES: &str = "M4 4h11v11H4zM9 19h11V8";
@@ -25,19 +26,19 @@ pub(super) fn controls(presentation: &Presentation, is_playing: Option<bool>, ow
     };
     html! {
         <div class="controls" role="group" aria-label={tr!("Presentation")}>
-            { command(tr!("Previous (←)"), icon::BACK, Command::Previous) }
+            { command(tr!("Previous (←)"), icons::BACK, Command::Previous) }
             { is_playing.map(|is_playing| play_button("ib", is_playing, None)).unwrap_or_default() }
-            { command(tr!("Next (→)"), icon::FORWARD, Command::Next) }
+            { command(tr!("Next (→)"), icons::FORWARD, Command::Next) }
             <span class="rule" />
             { own }
             { command(tr!("Open speaker notes (W)"), NOTES, Command::Notes) }
             { toggle(tr!("Show link and QR code (Q)"), QR_CODE, Command::Address, presentation.shows_address) }
             { toggle(tr!("Freeze the picture (Z)"), FREEZE, Command::Freeze, presentation.is_frozen) }
             { toggle(tr!("Black screen (B)"), BLACK, Command::Black, presentation.is_black) }
-            { command(tr!("Full screen (F)"), icon::FULL_SCREEN, Command::FullScreen) }
-            { button("ib", tr!("Toggle dark mode"), icon::THEME, "theme") }
-            { button("ib", tr!("Keyboard shortcuts (?)"), icon::HELP, "sheet keys") }
-            { button("ib", tr!("Exit presenter mode (Esc)"), icon::CROSS, "present") }
+            { command(tr!("Full screen (F)"), icons::FULL_SCREEN, Command::FullScreen) }
+            { button("ib", tr!("Toggle dark mode"), icons::THEME, "theme") }
+            { button("ib", tr!("Keyboard shortcuts (?)"), icons::HELP, "sheet keys") }
+            { button("ib", tr!("Exit presenter mode (Esc)"), icons::CROSS, "present") }
         </div>
     }
 }

@@ -3,7 +3,7 @@
 use super::command::Command;
 use crate::web::browser::location;
 use crate::web::site;
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// The content of the notes window.

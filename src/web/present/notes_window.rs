@@ -9,7 +9,7 @@ use crate::web::action::UiAction;
 use crate::web::browser::on;
 use gloo_events::EventListener;
 use gloo_timers::callback::Interval;
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 use std::cell::RefCell;
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, Window};

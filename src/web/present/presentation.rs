@@ -10,7 +10,7 @@ use crate::web::keys::Key;
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use gloo_utils::{document_element, window};
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use crate::web::widgets::memo::{Memo, memo};
 use qrcodegen::{QrCode, QrCodeEcc};
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 use std::fmt::Write;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! The rounds in which an audience answers a question.
 
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 
 /// What the audience does while a question stands: Mazur's peer instruction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

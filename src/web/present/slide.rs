@@ -2,7 +2,7 @@
 
 use super::font_size::fit;
 use super::qr;
-use quorarium_core::wording::width_in_letters;
+use quorarium_engine::wording::width_in_letters;
 use std::fmt::Write;
 use yew::prelude::*;
 

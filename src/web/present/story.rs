@@ -14,7 +14,7 @@ mod tests {
     use super::*;
     use quorarium_core::link::Link;
     use quorarium_core::presets::LECTURES;
-    use quorarium_core::session::open::open_scenario;
+    use quorarium_core::session::opening::open::open_scenario;
 
     #[test]
     fn a_copy_of_any_lecture_fits_into_a_qr_code_with_all_of_its_stops() {

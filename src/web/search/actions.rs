@@ -4,8 +4,8 @@ mod table;
 
 pub use table::ACTIONS;
 
-use quorarium_core::render::target::Target;
-use quorarium_core::session::scene::Scene;
+use quorarium_core::render::parts::target::Target;
+use quorarium_core::session::showing::scene::Scene;
 
 /// What a page must have for an action to be possible on it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -78,7 +78,7 @@ impl Action {
 mod tests {
     use super::*;
     use crate::web::action::UiAction;
-    use quorarium_core::session::open::open_scenario;
+    use quorarium_core::session::opening::open::open_scenario;
 
     fn scene(moves: &str) -> Scene {
         open_scenario(&format!("cluster raft 3\n{moves}")).unwrap().session.scene()

@@ -9,15 +9,15 @@ use quorarium_core::compare::COMPARISONS;
 use quorarium_core::exercise::catalog::EXERCISE_LESSONS;
 use quorarium_core::experiment;
 use quorarium_core::find::listed_rules;
-use quorarium_core::language::{in_english, msg};
 use quorarium_core::lesson::course::{ABOUT, ASKED, TERMS, lessons};
 use quorarium_core::lesson::path::LearningPath;
 use quorarium_core::link::lesson_source::along;
 use quorarium_core::link::ready::ReadyLab;
 use quorarium_core::practice::topics::TOPICS;
 use quorarium_core::presets::{LECTURE_CARDS, PRESETS, Preset};
-use quorarium_core::session::fleet;
+use quorarium_core::session::running::fleet;
 use quorarium_core::summaries::glossary;
+use quorarium_engine::translation::{in_english, msg};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {

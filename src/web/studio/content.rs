@@ -6,12 +6,13 @@ use quorarium_core::compare::COMPARISONS;
 use quorarium_core::exercise::catalog::EXERCISE_LESSONS;
 use quorarium_core::experiment::TITLES;
 use quorarium_core::find::listed_rules;
-use quorarium_core::language::{lookup, msg, tr};
 use quorarium_core::lesson::course::COURSE;
 use quorarium_core::link::Kind;
 use quorarium_core::practice::topics::TOPICS;
 use quorarium_core::presets::{self, Preset};
-use quorarium_core::session::{Session, fleet};
+use quorarium_core::session::Session;
+use quorarium_core::session::running::fleet;
+use quorarium_engine::translation::{lookup, msg, tr};
 
 const ADVERSARY: &str = "find/adversary";
 
@@ -134,7 +135,7 @@ impl Item {
 mod tests {
     use super::*;
     use quorarium_core::find::Case;
-    use quorarium_core::session::open::open_scenario;
+    use quorarium_core::session::opening::open::open_scenario;
 
     #[test]
     fn every_item_selects_itself_and_nothing_else() {

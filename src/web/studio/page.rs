@@ -21,13 +21,14 @@ use crate::web::widgets::still_buttons::{StillButtons, Stills};
 use gloo_events::EventListener;
 use gloo_utils::window;
 use quorarium_core::catalog::find_protocol;
-use quorarium_core::language::{ENGLISH, lookup, tr};
+use quorarium_core::language::ENGLISH;
 use quorarium_core::link::Kind;
 use quorarium_core::link::figure::RestingStop;
 use quorarium_core::live::style_sheets;
-use quorarium_core::render::stylesheet::with_fixed_theme;
-use quorarium_core::session::picture_form::PictureForm;
-use quorarium_core::session::picture_form::examples::{EXAMPLES, Example};
+use quorarium_core::render::markup::stylesheet::with_fixed_theme;
+use quorarium_core::session::editing::picture_form::PictureForm;
+use quorarium_core::session::editing::picture_form::examples::{EXAMPLES, Example};
+use quorarium_engine::translation::{lookup, tr};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 

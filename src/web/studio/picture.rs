@@ -2,15 +2,14 @@
 
 use super::form::{checkbox, choice, option, select};
 use crate::web::browser::location;
-use crate::web::dom_events;
-use crate::web::icons;
 use crate::web::storage::saved_work;
 use crate::web::widgets::field::unsent;
 use crate::web::widgets::icon::icon;
-use quorarium_core::language::tr;
+use crate::web::{dom_events, icons};
 use quorarium_core::scenario::drawing::PictureKind;
 use quorarium_core::scenario::picture_parts::Part;
-use quorarium_core::session::picture_form::{Field, PictureForm, Row};
+use quorarium_core::session::editing::picture_form::{Field, PictureForm, Row};
+use quorarium_engine::translation::tr;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

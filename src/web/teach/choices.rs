@@ -2,10 +2,10 @@
 
 use super::WORKSHEETS;
 use crate::class_list;
-use quorarium_core::language::{in_english, tr};
 use quorarium_core::link::{Query, quotable};
 use quorarium_core::practice::worksheet::{self, LONG_SEEDS, Sheet};
 use quorarium_core::practice::{Family, Group, families};
+use quorarium_engine::translation::{in_english, tr};
 use std::cell::RefCell;
 
 /// The browser has to lay out all sheets at once, so these limits are lower than those of the command line.

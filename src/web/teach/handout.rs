@@ -7,17 +7,18 @@ use crate::web::browser::StyleSheet;
 use crate::web::browser::lazy::{lazy, load_protocols};
 use crate::web::lab::live::links;
 use crate::web::pages::Draw;
-use crate::web::player::{Keep, Playable, Remote, Snapshot, player, unhandled};
+use crate::web::player::address::{Keep, Snapshot};
+use crate::web::player::{Playable, Remote, player, unhandled};
 use crate::web::widgets::buttons::{button, segment};
 use gloo_timers::callback::Timeout;
 use quorarium_core::handout::{self, Handout, Options};
-use quorarium_core::language::tr;
 use quorarium_core::link::{Link, Query};
 use quorarium_core::live::style_sheets;
 use quorarium_core::scenario::drawing::PictureChoice;
 use quorarium_core::scenario::section;
-use quorarium_core::session::capacity::LAB_STEPS_MAX;
-use quorarium_core::session::open::open_with_capacity;
+use quorarium_core::session::opening::open::open_with_capacity;
+use quorarium_core::session::running::capacity::LAB_STEPS_MAX;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 lazy!(CODE: Draw, handout_preview in teach_after_scenarios, style_sheets!("teach.css", "handout-preview.css"), |page, _, query| {

@@ -8,14 +8,14 @@ use crate::web::browser::{self, location};
 use crate::web::pages::Draw;
 use crate::web::player::{Playable, Remote, player};
 use crate::web::present::presenting;
-use crate::web::site;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::language::{lookup, tr};
+use crate::web::{icons, site};
 use quorarium_core::lesson::course::{COURSE, CoursePart, Entry};
 use quorarium_core::link::lesson_source::LessonSource;
 use quorarium_core::live::style_sheets;
 use quorarium_core::practice::topics::TOPICS;
 use quorarium_core::presets::{self, LECTURE_CARDS, LECTURES, LectureCard, Preset};
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 lazy!(CODE: Draw, teach_after_scenarios, style_sheets!("teach.css"), |page, section, _| {
@@ -138,10 +138,10 @@ fn title() -> Html {
         <div class="teach-title">
             <h1>{ tr!("Teach with a live cluster") }</h1>
             <nav aria-label={tr!("Other teaching tools")}>
-                { link(icon::SCREEN, "lessons", tr!("Present a lesson")) }
-                { link(icon::COPY, "embedding", tr!("Embed a figure")) }
-                { link(icon::PEN, WORKSHEETS, tr!("Print a worksheet")) }
-                { link(icon::TICK, "grading", tr!("Grade solutions")) }
+                { link(icons::SCREEN, "lessons", tr!("Present a lesson")) }
+                { link(icons::COPY, "embedding", tr!("Embed a figure")) }
+                { link(icons::PEN, WORKSHEETS, tr!("Print a worksheet")) }
+                { link(icons::TICK, "grading", tr!("Grade solutions")) }
             </nav>
         </div>
     }
@@ -175,12 +175,12 @@ fn lecture((it, LectureCard { stops, .. }): (&Card, &LectureCard)) -> Html {
             <details>
                 <summary>
                     { tr!("About {minutes} minutes · {stops} stops · {count} questions", minutes, stops, count = questions.len()) }
-                    { icon(icon::MORE) }
+                    { icon(icons::MORE) }
                 </summary>
                 <ol>{ for questions.iter().map(|it| html! { <li>{ lookup(it) }</li> }) }</ol>
             </details>
             <div class="card-links">
-                { link("btn pri", "&present=1", html! { <>{ icon(icon::SCREEN) }{ tr!("Present") }</> }) }
+                { link("btn pri", "&present=1", html! { <>{ icon(icons::SCREEN) }{ tr!("Present") }</> }) }
                 { link("btn", "", tr!("Read").into()) }
                 { card_link(it, "btn", format!("#/teach/{HANDOUT}?lab={protocol}&scenario={name}"), tr!("Print").into()) }
                 { link("btn quiet", "&story=1", tr!("Copy and edit").into()) }
@@ -251,7 +251,7 @@ fn own_story() -> Html {
                 <li>{ tr!("Present the story, or send its link to your students.") }</li>
             </ol>
             <div class="card-links">
-                <a class="btn" href={site::STORY}>{ icon(icon::FLAG) }{ tr!("Open the story editor") }</a>
+                <a class="btn" href={site::STORY}>{ icon(icons::FLAG) }{ tr!("Open the story editor") }</a>
                 { manual_link("teaching.html#building-a-story", tr!("How it works")) }
             </div>
         </li>
@@ -260,7 +260,7 @@ fn own_story() -> Html {
 
 fn figure(it: &Card) -> Html {
     let Preset { protocol, name, .. } = it.preset;
-    let label = html! { <>{ icon(icon::COPY) }{ tr!("Get the embed code") }</> };
+    let label = html! { <>{ icon(icons::COPY) }{ tr!("Get the embed code") }</> };
     let link = card_link(it, "btn", format!("#/studio/{protocol}/{name}"), label);
     card(it, html! { <div class="card-links">{ link }</div> })
 }
@@ -274,7 +274,7 @@ fn worksheets() -> Html {
                 <li>{ tr!("Print one sheet for the whole class, or different problems for each student.") }</li>
                 <li>{ tr!("Print the answer key. Its answers come from running the protocol, and each has an explanation.") }</li>
             </ol>
-            <a class="btn" href={format!("#/teach/{WORKSHEETS}")}>{ icon(icon::PEN) }{ tr!("Print a worksheet") }</a>
+            <a class="btn" href={format!("#/teach/{WORKSHEETS}")}>{ icon(icons::PEN) }{ tr!("Print a worksheet") }</a>
         </section>
     }
 }

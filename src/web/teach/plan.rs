@@ -1,6 +1,6 @@
 //! A plan for one class on Paxos and Raft, made of lectures, parts of lessons, a challenge and a worksheet.
 
-use quorarium_core::language::msg;
+use quorarium_engine::translation::msg;
 
 /// What the class does next.
 pub struct Item {

@@ -5,9 +5,9 @@ use crate::web::widgets::svg::image;
 use gloo_timers::future::TimeoutFuture;
 use quorarium_core::presets::Preset;
 use quorarium_core::render::Frame;
-use quorarium_core::render::description::Description;
-use quorarium_core::render::layout::Beside;
-use quorarium_core::session::open::open_scenario;
+use quorarium_core::render::layouts::description::Description;
+use quorarium_core::render::parts::layout::Beside;
+use quorarium_core::session::opening::open::open_scenario;
 use yew::Html;
 
 /// The style sheet scales the picture down from this size.

@@ -3,8 +3,8 @@
 
 use super::Topic;
 use quorarium_core::catalog::about;
-use quorarium_core::language::{lookup, msg};
-use quorarium_core::protocol::about::OptionTopic;
+use quorarium_engine::protocol::about::OptionTopic;
+use quorarium_engine::translation::{lookup, msg};
 
 pub const NETWORK: &str = msg!("Network");
 pub const TIMERS: &str = msg!("Timers");
@@ -47,8 +47,8 @@ pub fn group<T>(protocol: &str, options: impl Iterator<Item = (&'static str, T)>
 mod tests {
     use super::*;
     use quorarium_core::catalog;
-    use quorarium_core::protocol::options::OptionKind;
-    use quorarium_core::session::open::open_scenario;
+    use quorarium_core::session::opening::open::open_scenario;
+    use quorarium_engine::protocol::options::OptionKind;
 
     #[test]
     fn every_option_in_settings_has_a_name() {

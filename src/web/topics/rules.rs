@@ -2,8 +2,8 @@
 
 use super::Topic;
 use quorarium_core::catalog::about;
-use quorarium_core::language::msg;
-use quorarium_core::protocol::rule::{Rule, Switch};
+use quorarium_engine::protocol::rule::{Rule, Switch};
+use quorarium_engine::translation::msg;
 
 /// The English heading of the topic that begins with this rule.
 pub fn topic_at(rule: &str) -> Option<&'static str> {
@@ -61,7 +61,7 @@ mod tests {
 
     #[test]
     fn a_rule_without_a_row_is_listed_by_its_id() {
-        use quorarium_core::protocol::rule::{rules, safety};
+        use quorarium_engine::protocol::rule::{rules, safety};
         rules! { "other"; UNLISTED = "unlisted", "", safety(&[], "Agreement"), "Agree.", []; }
         assert_eq!(group(RULES), [("Safety rules", vec![(&UNLISTED, "other.unlisted")])]);
     }

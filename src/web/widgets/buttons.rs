@@ -1,7 +1,8 @@
 //! The buttons and the links that several pages draw in the same way.
 
 use super::icon::{self, icon};
-use quorarium_core::language::tr;
+use crate::web::icons;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// A button that shows only its label.
@@ -16,7 +17,7 @@ pub fn segment(label: &str, is_on: bool, action: Option<String>) -> Html {
 
 /// The cross that closes a sheet or a panel.
 pub fn close_button(action: impl Into<String>) -> Html {
-    html! { <button type="button" class="btn icon quiet" aria-label={tr!("Close (Esc)")} data-do={action.into()}>{ icon(icon::CROSS) }</button> }
+    html! { <button type="button" class="btn icon quiet" aria-label={tr!("Close (Esc)")} data-do={action.into()}>{ icon(icons::CROSS) }</button> }
 }
 
 /// A link in a list of cards. It needs the styles in `static/cards.css`.

@@ -3,9 +3,9 @@
 use super::buttons::close_button;
 use super::icon::{self, icon};
 use crate::web::action::Sheet;
-use crate::web::browser;
-use quorarium_core::language::tr;
+use crate::web::{browser, icons};
 use quorarium_core::live::style_sheets;
+use quorarium_engine::translation::tr;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -76,7 +76,7 @@ pub fn notice(message: &str, button: Html, dismiss: String) -> Html {
                 <p>{ message }</p>
                 { button }
                 <button type="button" class="btn icon quiet" aria-label={tr!("Dismiss this notice")} data-do={dismiss}>
-                    { icon(icon::CROSS) }
+                    { icon(icons::CROSS) }
                 </button>
             </div>
         }

@@ -1,6 +1,5 @@
 //! Draws icons. They stand beside words, or in a button that has a name.
 
-pub use crate::web::icons::*;
 use yew::prelude::*;
 
 /// An icon from the commands of its pen, hidden from screen readers.

@@ -3,7 +3,7 @@
 use crate::web::browser::lazy::Loading;
 use crate::web::browser::{StyleSheet, deployment, location};
 use crate::web::storage::is_losing_texts;
-use quorarium_core::language::msg;
+use quorarium_engine::translation::msg;
 use std::rc::Rc;
 use yew::prelude::*;
 use yew::virtual_dom::Key;

@@ -1,10 +1,11 @@
 //! The links that lead from a run to the lesson that teaches it, and from a rule to what happens without it.
 
 use super::icon::{self, icon};
-use quorarium_core::language::{lookup, tr};
+use crate::web::icons;
 use quorarium_core::lesson::course::Entry;
 use quorarium_core::lesson::map::goal_without;
 use quorarium_core::link::lesson_source::LessonSource;
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 /// The link to a lesson. It names the first part, which skips the review questions.
@@ -12,7 +13,7 @@ pub fn to_lesson(lesson: &Entry) -> Html {
     let href = LessonSource::Ours(lesson.id.to_string()).address(0);
     html! {
         <a class="btn to-lesson" {href}>
-            { icon(icon::BOOK) }<span>{ tr!("Lesson") }{ " " }<b>{ lookup(lesson.title) }</b></span>
+            { icon(icons::BOOK) }<span>{ tr!("Lesson") }{ " " }<b>{ lookup(lesson.title) }</b></span>
         </a>
     }
 }
@@ -21,9 +22,9 @@ pub fn to_lesson(lesson: &Entry) -> Html {
 /// Find a bug, if it is there.
 pub fn without_rule(rule: &str, search: Option<String>) -> Option<Html> {
     let (href, data, label) = match goal_without(rule) {
-        Some(goal) => (goal, icon::FLAG, tr!("Try it yourself")),
+        Some(goal) => (goal, icons::FLAG, tr!("Try it yourself")),
         // An address with a step starts the search without asking for a guess.
-        None => (search? + "&k=0", icon::SEARCH, tr!("Show a counterexample")),
+        None => (search? + "&k=0", icons::SEARCH, tr!("Show a counterexample")),
     };
     Some(html! { <a class="btn" {href}>{ icon(data) }{ label }</a> })
 }

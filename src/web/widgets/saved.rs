@@ -2,11 +2,12 @@
 
 use super::icon::{self, icon};
 use crate::web::browser::{files, location};
+use crate::web::icons;
 use crate::web::storage::saved::{Entry, Kind};
 use crate::web::storage::{LocalStorage, is_losing_texts, saved_work};
-use quorarium_core::language::tr;
 use quorarium_core::link::{Link, Source};
 use quorarium_core::scenario::parse::first_word;
+use quorarium_engine::translation::tr;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
@@ -92,7 +93,7 @@ impl Component for SavedList {
         html! {
             <section class="saved-work">
                 <button type="button" class="btn quiet" aria-expanded={self.is_open.to_string()} onclick={ctx.link().callback(|_| Message::Toggle)}>
-                    { tr!("Saved in this browser ({count})", count = entries.len()) }{ icon(icon::MORE) }
+                    { tr!("Saved in this browser ({count})", count = entries.len()) }{ icon(icons::MORE) }
                 </button>
                 if self.is_open {
                     <ul>{ for entries.into_iter().map(|entry| item(entry, ctx)) }</ul>
@@ -126,7 +127,7 @@ fn item(entry: Entry, ctx: &Context<SavedList>) -> Html {
             <a href={address}><b>{ &title }</b><span>{ details.into_iter().flatten().collect::<Vec<_>>().join(" · ") }</span></a>
             <button type="button" class="btn quiet" onclick={move |_| files::save(&name, &text)}>{ tr!("Download") }</button>
             <button type="button" class="btn icon quiet" aria-label={tr!("Delete \"{title}\"", title)} title={tr!("Delete")}
-                onclick={ctx.link().callback(move |_| Message::Delete(id.clone()))}>{ icon(icon::WIPE) }</button>
+                onclick={ctx.link().callback(move |_| Message::Delete(id.clone()))}>{ icon(icons::WIPE) }</button>
         </li>
     }
 }

@@ -1,6 +1,6 @@
 //! The plain pages that stand in for a page that is loading or could not be opened.
 
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// An error message, with a link to the start page.

@@ -2,11 +2,11 @@
 
 use crate::web::browser;
 use crate::web::browser::{files, png};
-use quorarium_core::language::tr;
-use quorarium_core::render::space_time::Arrangement;
-use quorarium_core::render::stylesheet::{Theme, stylesheet, with_fixed_theme};
-use quorarium_core::render::{mermaid, still};
+use quorarium_core::render::layouts::space_time::Arrangement;
+use quorarium_core::render::markup::stylesheet::{Theme, stylesheet, with_fixed_theme};
+use quorarium_core::render::stills::{mermaid, still};
 use quorarium_core::session::Session;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// A static picture of a run, for slides and for pages without scripts.

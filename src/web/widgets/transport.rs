@@ -1,8 +1,9 @@
 //! The playback controls. Every page, embed and presentation builds its own from these.
 
 use super::icon::{self, icon};
+use crate::web::icons;
 use crate::web::pace::Speed;
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// The playback speeds that a page offers.
@@ -30,7 +31,7 @@ impl Speeds {
     fn menu(&self) -> Html {
         html! {
             <label class="btn quiet speed">
-                <span aria-hidden="true">{ &self.label }</span>{ icon(icon::MORE) }
+                <span aria-hidden="true">{ &self.label }</span>{ icon(icons::MORE) }
                 <span class="sr">{ tr!("Speed") }</span>
                 // Keys change the speed too, and Firefox then ignores `selected`.
                 <select class="field" data-do="speed {}" ~value={self.current.0.to_string()}>
@@ -56,12 +57,12 @@ pub fn transport(play: Html, jumps: Jumps, speeds: &Speeds, own: Html) -> Html {
     html! {
         <div class="transport">
             <div class="buttons" role="group" aria-label={tr!("Playback controls")}>
-                if jumps == Jumps::ToEnds { { button("ib", tr!("Go to the start (Home)"), icon::FIRST, "seek 0") } }
+                if jumps == Jumps::ToEnds { { button("ib", tr!("Go to the start (Home)"), icons::FIRST, "seek 0") } }
                 { step_button("ib b", false) }
                 { play }
                 { step_button("ib b", true) }
-                if jumps == Jumps::ToKeyMoment { { button("ib b skip-ahead", tr!("Skip to the next key moment"), icon::SKIP, "skip") } }
-                if jumps == Jumps::ToEnds { { button("ib", tr!("Go to the last step (End)"), icon::LAST, "end") } }
+                if jumps == Jumps::ToKeyMoment { { button("ib b skip-ahead", tr!("Skip to the next key moment"), icons::SKIP, "skip") } }
+                if jumps == Jumps::ToEnds { { button("ib", tr!("Go to the last step (End)"), icons::LAST, "end") } }
             </div>
             { speeds.menu() }
             { own }
@@ -94,13 +95,13 @@ pub fn labeled_play_button(is_playing: bool) -> Html {
 }
 
 fn play_icon(is_playing: bool) -> Html {
-    icon(if is_playing { icon::PAUSE } else { icon::PLAY })
+    icon(if is_playing { icons::PAUSE } else { icons::PLAY })
 }
 
 pub fn step_button(class: &'static str, is_forward: bool) -> Html {
     match is_forward {
-        true => button(class, tr!("Step forward (.)"), icon::FORWARD, "step"),
-        false => button(class, tr!("Step back (,)"), icon::BACK, "back"),
+        true => button(class, tr!("Step forward (.)"), icons::FORWARD, "step"),
+        false => button(class, tr!("Step back (,)"), icons::BACK, "back"),
     }
 }
 

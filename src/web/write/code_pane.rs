@@ -4,11 +4,12 @@ use super::commands::{Command, Event};
 use super::desk::{Desk, Guest, GuestKind, Menu};
 use super::draft::Unsaved;
 use crate::web::browser::location;
+use crate::web::icons;
 use crate::web::player::Remote;
 use crate::web::widgets::buttons::{button, segment};
 use crate::web::widgets::editor::CodeEditor;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// The editor's callbacks. They are created once, so that playback does not redraw the editor in every frame.
@@ -86,7 +87,7 @@ impl Desk {
                 }
                 <span class="grow" />
                 if self.guests.is_empty() { { button("btn quiet resets", tr!("Reset code"), Command::Reset) } }
-                <button type="button" class="btn" title={tr!("Watch your code in the lab")} data-do={Command::Run}>{ icon(icon::PLAY) }{ tr!("Run") }</button>
+                <button type="button" class="btn" title={tr!("Watch your code in the lab")} data-do={Command::Run}>{ icon(icons::PLAY) }{ tr!("Run") }</button>
                 <button type="button" class="btn pri" title={tr!("Look for a run in which your code fails")} aria-keyshortcuts="Control+Enter" data-do={Command::Test}>
                     { tr!("Test") }<kbd aria-hidden="true">{ "Ctrl+Enter" }</kbd>
                 </button>
@@ -101,7 +102,7 @@ impl Desk {
             <div class="file-menu">
                 <button type="button" class="btn quiet" title={tr!("Save, open or replace the code")}
                     aria-expanded={is_open.to_string()} data-do={Command::FileMenu}>
-                    <span class="mono">{ &self.exercise.file }</span>{ icon(icon::MORE) }
+                    <span class="mono">{ &self.exercise.file }</span>{ icon(icons::MORE) }
                 </button>
                 if is_open {
                     <div class="scrim" data-do="close" />

@@ -6,9 +6,9 @@ use crate::web::browser::lazy::lazy;
 use crate::web::embed::{parent, splice};
 use crate::web::lab::state::LabState;
 use crate::web::widgets::still_buttons::Stills;
-use quorarium_core::language::in_english;
 use quorarium_core::lesson::exercise::solution_file;
 use quorarium_core::lesson::progress::Progress;
+use quorarium_engine::translation::in_english;
 
 lazy!(STILLS: fn(&LabState) -> Stills, stills in tools_after_write, "", |state| {
     in_english(|| Stills::of(state.run.session()))

@@ -9,8 +9,8 @@ use quorarium_core::custom::{NodeCode, quickjs};
 use quorarium_core::exercise::plan::Plan;
 use quorarium_core::exercise::report::Report;
 use quorarium_core::exercise::tester::Tester;
-use quorarium_core::language::tr;
-use quorarium_core::protocols::Missing;
+use quorarium_engine::protocols::Missing;
+use quorarium_engine::translation::tr;
 use serde::{Deserialize, Serialize};
 use std::pin::Pin;
 

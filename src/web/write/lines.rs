@@ -1,8 +1,8 @@
 //! Finds the lines of the learner's code that explain a step or a message.
 
 use quorarium_core::custom::Ran;
-use quorarium_core::language::tr;
 use quorarium_core::session::Session;
+use quorarium_engine::translation::tr;
 
 /// The first and the last line of the part of a step that is most worth reading.
 ///

@@ -3,11 +3,12 @@
 use super::commands::Command;
 use super::desk::Desk;
 use super::results::Results;
+use crate::web::icons;
 use crate::web::widgets::buttons::button;
 use crate::web::widgets::icon::{self, icon};
 use quorarium_core::exercise::report::{LayerReport, Verdict};
-use quorarium_core::language::tr;
 use quorarium_core::lesson::Block;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// The icon of a layer that has not run.
@@ -53,7 +54,7 @@ impl Desk {
                         if let Some(results) = results {
                             { for results.report.layers.iter().map(|layer| layer_line(results, layer)) }
                         } else if let Some((_, failed)) = &self.runs.first_failure {
-                            { line("failed", icon::CROSS, tr!("Failing run"), &failed.sentence, shown_in_lab()) }
+                            { line("failed", icons::CROSS, tr!("Failing run"), &failed.sentence, shown_in_lab()) }
                         }
                     </ul>
                     { results.map(|it| self.conclusion(it)).unwrap_or_default() }
@@ -93,7 +94,7 @@ impl Desk {
                 { for summary.map(|line| html! { <p>{ self.text(line) }</p> }) }
                 <div class="onward">
                     if let Some(next) = self.next() {
-                        <a class="btn pri" href={next.place.address()} title={next.title}>{ tr!("Next exercise") }{ icon(icon::ONWARD) }</a>
+                        <a class="btn pri" href={next.place.address()} title={next.title}>{ tr!("Next exercise") }{ icon(icons::ONWARD) }</a>
                     }
                     if is_final { { button("btn", tr!("Save solution"), Command::SaveSolution) } }
                 </div>
@@ -119,10 +120,10 @@ fn layer_line(results: &Results, layer: &LayerReport) -> Html {
     let progress = || html! { <progress aria-hidden="true" max={layer.total.to_string()} value={layer.done.to_string()} /> };
     let (class, data, end) = match layer.verdict {
         Verdict::Waiting => ("not-run", DASH, Html::default()),
-        Verdict::Running => ("in-progress", icon::CLOCK, progress()),
-        Verdict::Passed => ("ok", icon::TICK, Html::default()),
-        Verdict::Failed(_) => ("failed", icon::CROSS, shown_in_lab()),
-        Verdict::Unfinished(_) => ("unfinished", icon::HELP, Html::default()),
+        Verdict::Running => ("in-progress", icons::CLOCK, progress()),
+        Verdict::Passed => ("ok", icons::TICK, Html::default()),
+        Verdict::Failed(_) => ("failed", icons::CROSS, shown_in_lab()),
+        Verdict::Unfinished(_) => ("unfinished", icons::HELP, Html::default()),
     };
     line(class, data, layer.layer.name(), &results.report.summary(layer), end)
 }
@@ -132,5 +133,5 @@ fn line(class: &'static str, data: &'static str, name: &str, sentence: &str, end
 }
 
 fn shown_in_lab() -> Html {
-    html! { <button type="button" data-do={Command::ShowFailure}>{ tr!("Show in the lab") }{ icon(icon::ONWARD) }</button> }
+    html! { <button type="button" data-do={Command::ShowFailure}>{ tr!("Show in the lab") }{ icon(icons::ONWARD) }</button> }
 }

@@ -5,10 +5,10 @@ use super::commands::Command;
 use super::desk::Desk;
 use crate::web::browser::files;
 use crate::web::lab::state::LabState;
-use crate::web::player::Snapshot;
+use crate::web::player::address::Snapshot;
 use crate::web::player::share::Offer;
-use quorarium_core::language::{msg, tr};
 use quorarium_core::link::Link;
+use quorarium_engine::translation::{msg, tr};
 use yew::prelude::*;
 
 const TOO_LONG: &str =

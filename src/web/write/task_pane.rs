@@ -6,14 +6,14 @@ use super::desk::{Desk, Menu};
 use super::draft::Record;
 use crate::web::browser::location;
 use crate::web::language::authored;
-use crate::web::site;
 use crate::web::storage::LocalStorage;
 use crate::web::widgets::icon::{self, icon};
+use crate::web::{icons, site};
 use quorarium_core::exercise::catalog::EXERCISE_LESSONS;
-use quorarium_core::language::tr;
 use quorarium_core::lesson::exercise::links::{exercise_address, lesson_address};
 use quorarium_core::lesson::prose::{Inline, LinkTarget, Prose, Text};
 use quorarium_core::lesson::{Block, Part};
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// An exercise in the menu.
@@ -127,7 +127,7 @@ impl Desk {
         html! {
             <div class="position">
                 <button type="button" aria-expanded={is_open.to_string()} data-do={Command::ExerciseMenu}>
-                    { place }{ icon(icon::MORE) }
+                    { place }{ icon(icons::MORE) }
                 </button>
                 { tick }
                 if is_open {
@@ -206,5 +206,5 @@ impl Desk {
 }
 
 fn passed() -> Html {
-    html! { <span class="ticked" title={tr!("Passed")}>{ icon(icon::TICK) }<span class="sr">{ tr!("Passed") }</span></span> }
+    html! { <span class="ticked" title={tr!("Passed")}>{ icon(icons::TICK) }<span class="sr">{ tr!("Passed") }</span></span> }
 }

@@ -10,8 +10,8 @@ use crate::web::lab::state::LabState;
 use quorarium_core::custom::NodeCode;
 use quorarium_core::exercise::failed::Failed;
 use quorarium_core::exercise::report::{Layer, Verdict};
-use quorarium_core::language::tr;
 use quorarium_core::lesson::exercise::solution_file;
+use quorarium_engine::translation::tr;
 use std::rc::Rc;
 use yew::Callback;
 

@@ -7,8 +7,8 @@ use crate::web::widgets::editor::Annotated;
 use quorarium_core::custom::NodeCode;
 use quorarium_core::link::Query;
 use quorarium_core::scenario::section;
-use quorarium_core::session::open::open_scenario;
-use quorarium_core::session::trust;
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::session::opening::trust;
 
 impl Desk {
     pub fn record(&self, state: &LabState) -> Query {

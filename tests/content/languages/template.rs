@@ -1,21 +1,21 @@
 //! Generates the template from the `tr!` and `msg!` calls in the sources, and from the tables of rules and built-in content.
 
-use quorarium::catalog;
-use quorarium::compare::COMPARISONS;
-use quorarium::find::Case;
-use quorarium::fleet::options::Options;
-use quorarium::lesson::course::{ABOUT, COURSE, TERMS, lessons};
-use quorarium::lesson::path::LearningPath;
-use quorarium::presets::{PRESETS, TOPICS, UNLISTED};
-use quorarium::protocol::erased::AnyProtocol;
-use quorarium::protocol::rule::{Rule, Switch};
-use quorarium::reference_pages::REFERENCE_PAGES;
-use quorarium::scenario::invitation::Invitation;
-use quorarium::scenario::parse::parse_statement;
-use quorarium::scenario::statement::AnnotationKind;
-use quorarium::session::fleet::presets as fleet_presets;
-use quorarium::session::open::open_scenario;
-use quorarium::session::rule_titles::rule_title;
+use quorarium_core::catalog;
+use quorarium_core::compare::COMPARISONS;
+use quorarium_core::find::Case;
+use quorarium_core::lesson::course::{ABOUT, COURSE, TERMS, lessons};
+use quorarium_core::lesson::path::LearningPath;
+use quorarium_core::presets::{PRESETS, TOPICS, UNLISTED};
+use quorarium_core::reference_pages::REFERENCE_PAGES;
+use quorarium_core::scenario::invitation::Invitation;
+use quorarium_core::scenario::parse::parse_statement;
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::session::running::fleet::presets as fleet_presets;
+use quorarium_core::session::showing::rule_titles::rule_title;
+use quorarium_engine::fleet::options::Options;
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::protocol::rule::{Rule, Switch};
+use quorarium_engine::sim::history::AnnotationKind;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
@@ -233,11 +233,14 @@ fn add_content(sections: &mut Sections) {
     }
     let fleet = "multi-raft-page";
     sections.add(fleet, fleet_presets::PRESETS.iter().flat_map(|it| captions(it.text)));
-    sections.add(fleet, quorarium::fleet::rules::RULES.iter().filter_map(|it| rule_title(it.id)));
+    sections.add(
+        fleet,
+        quorarium_engine::fleet::rules::RULES.iter().filter_map(|it| rule_title(it.id)),
+    );
     sections.add(fleet, Options::all().map(|it| it.description));
     sections.add(
         fleet,
-        quorarium::fleet::rules::RULES
+        quorarium_engine::fleet::rules::RULES
             .iter()
             .flat_map(|it| source(it.section).into_iter().chain([it.says])),
     );

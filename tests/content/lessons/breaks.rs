@@ -1,9 +1,9 @@
 //! Ways to break a lesson, and what its author is told: the message and the line.
 
 use super::{OTHER, SMALL, file, listed};
-use quorarium::lesson::check::check;
-use quorarium::lesson::collection::{File, assemble};
-use quorarium::scenario::diagnostic::Diagnostic;
+use quorarium_core::lesson::check::check;
+use quorarium_core::lesson::collection::{File, assemble};
+use quorarium_core::scenario::diagnostic::Diagnostic;
 
 /// One way to break [`SMALL`].
 struct Break {

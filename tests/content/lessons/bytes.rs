@@ -5,10 +5,10 @@ use crate::support::sweep;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
-use quorarium::lesson::compile::read;
-use quorarium::lesson::player::{Pending, Player};
-use quorarium::lesson::prose::{Inline, Prose};
-use quorarium::lesson::{Block, DecodeError, Lesson};
+use quorarium_core::lesson::compile::read;
+use quorarium_core::lesson::player::{Pending, Player};
+use quorarium_core::lesson::prose::{Inline, Prose};
+use quorarium_core::lesson::{Block, DecodeError, Lesson};
 use std::rc::Rc;
 
 /// A lesson of the course as bytes.

@@ -2,14 +2,14 @@
 
 use super::{COURSE, OTHER, SMALL, file, listed};
 use crate::support::program::{self, quorarium};
-use quorarium::lesson::check::check;
-use quorarium::lesson::collection::assemble;
-use quorarium::lesson::course::{CHALLENGES, Challenge, lessons};
-use quorarium::lesson::player::{Player, perform, statements};
-use quorarium::lesson::{Block, Control, Do, Lesson};
-use quorarium::scenario::parse::parse_statement;
-use quorarium::session::Session;
-use quorarium::session::why_not::Writer;
+use quorarium_core::lesson::check::check;
+use quorarium_core::lesson::collection::assemble;
+use quorarium_core::lesson::course::{CHALLENGES, Challenge, lessons};
+use quorarium_core::lesson::player::{Player, perform, statements};
+use quorarium_core::lesson::{Block, Control, Do, Lesson};
+use quorarium_core::scenario::parse::parse_statement;
+use quorarium_core::session::Session;
+use quorarium_core::session::explaining::why_not::Writer;
 use std::collections::BTreeSet;
 use std::fs;
 use std::rc::Rc;

@@ -2,14 +2,14 @@
 
 use super::reader::Reader;
 use super::{OTHER, file, source};
-use quorarium::lesson::check::check;
-use quorarium::lesson::collection::assemble;
-use quorarium::lesson::reading::Heading;
-use quorarium::lesson::{Detail, Lesson};
-use quorarium::scenario::drawing::PictureKind;
-use quorarium::session::Session;
-use quorarium::session::fleet::FleetSession;
-use quorarium::static_pages;
+use quorarium_core::lesson::check::check;
+use quorarium_core::lesson::collection::assemble;
+use quorarium_core::lesson::reading::Heading;
+use quorarium_core::lesson::{Detail, Lesson};
+use quorarium_core::scenario::drawing::PictureKind;
+use quorarium_core::session::Session;
+use quorarium_core::session::running::fleet::FleetSession;
+use quorarium_core::static_pages;
 use std::rc::Rc;
 
 const LESSON: &str = include_str!("../../data/lessons/combinations.md");

@@ -1,10 +1,10 @@
 //! The lessons of the course: they hold, and each has what a lesson must have.
 
 use super::{COURSE, listed};
-use quorarium::lesson::check::{CheckReport, Guesses, LoneVerdicts, check};
-use quorarium::lesson::course::{ABOUT, COURSE as COMPILED_IN, TERMS, lessons};
-use quorarium::lesson::prose::{Inline, Text};
-use quorarium::lesson::{Block, Detail};
+use quorarium_core::lesson::check::{CheckReport, Guesses, LoneVerdicts, check};
+use quorarium_core::lesson::course::{ABOUT, COURSE as COMPILED_IN, TERMS, lessons};
+use quorarium_core::lesson::prose::{Inline, Text};
+use quorarium_core::lesson::{Block, Detail};
 use std::collections::BTreeSet;
 
 /// Lessons without which the course has a hole.
@@ -79,7 +79,7 @@ fn every_lesson_holds() {
         if !matches!(last, Some(Block::Remember(_))) {
             wrong.push(format!("{path}: a lesson must end with a summary"));
         }
-        let warnings = quorarium::lesson::check::warnings(source);
+        let warnings = quorarium_core::lesson::check::warnings(source);
         wrong.extend((!warnings.is_empty()).then(|| listed(path, &warnings)));
         match check(source) {
             Ok(CheckReport { parts, mut answers, goals, warnings, lone_verdicts }) => {

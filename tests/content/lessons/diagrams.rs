@@ -1,8 +1,8 @@
 //! A lesson's diagrams: the errors of their blocks, and their static pages with those of headlines and sliders.
 
 use super::{listed, source};
-use quorarium::lesson::compile::read;
-use quorarium::static_pages;
+use quorarium_core::lesson::compile::read;
+use quorarium_core::static_pages;
 
 const LESSON: &str = include_str!("../../data/lessons/diagrams.md");
 

@@ -2,12 +2,12 @@
 
 use super::COURSE;
 use super::reader::Reader;
-use quorarium::lesson::passage::Kind;
-use quorarium::render::Frame;
-use quorarium::render::client_history::dots::{Board, Dots};
-use quorarium::session::Session;
-use quorarium::session::client_history::ClientHistory;
-use quorarium::sim::linearize::Finding;
+use quorarium_core::lesson::passage::Kind;
+use quorarium_core::render::Frame;
+use quorarium_core::render::charts::client_history::dots::{Board, Dots};
+use quorarium_core::session::Session;
+use quorarium_core::session::past::client_history::ClientHistory;
+use quorarium_engine::sim::linearize::Finding;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 

@@ -2,17 +2,17 @@
 
 use super::{COURSE, listed, source};
 use crate::support::program::{folder, quorarium, written};
-use quorarium::custom::NodeCode;
-use quorarium::exercise::catalog::{EXERCISE_LESSONS, FILES};
-use quorarium::exercise::script::play;
-use quorarium::lesson::check::exercises::Tested;
-use quorarium::lesson::check::{check, check_with};
-use quorarium::lesson::collection::{Collection, File, assemble};
-use quorarium::lesson::exercise::links::{exercise_address, lesson_address};
-use quorarium::lesson::exercise::{CodeSolution, solution_file};
-use quorarium::lesson::prose::{LinkTarget, plain};
-use quorarium::lesson::{Block, DecodeError, Lesson};
-use quorarium::link::lesson_source::LessonSource;
+use quorarium_core::custom::NodeCode;
+use quorarium_core::exercise::catalog::{EXERCISE_LESSONS, FILES};
+use quorarium_core::exercise::script::play;
+use quorarium_core::lesson::check::exercises::Tested;
+use quorarium_core::lesson::check::{check, check_with};
+use quorarium_core::lesson::collection::{Collection, File, assemble};
+use quorarium_core::lesson::exercise::links::{exercise_address, lesson_address};
+use quorarium_core::lesson::exercise::{CodeSolution, solution_file};
+use quorarium_core::lesson::prose::{LinkTarget, plain};
+use quorarium_core::lesson::{Block, DecodeError, Lesson};
+use quorarium_core::link::lesson_source::LessonSource;
 use std::fs;
 use std::io::Write;
 

@@ -1,17 +1,17 @@
 //! `invite` hands a stop's next action to the reader, in lessons and in stories.
 
 use super::{COURSE, listed, source};
-use quorarium::lesson::collection::{File, assemble};
-use quorarium::lesson::compile::read;
-use quorarium::lesson::passage::Kind;
-use quorarium::lesson::player::{Player, perform};
-use quorarium::lesson::reading::Reading;
-use quorarium::render::description::Description;
-use quorarium::render::invitation::{is_on_links, notes};
-use quorarium::scenario::parse::{parse, parse_statement};
-use quorarium::session::Session;
-use quorarium::session::moves::{Actor, InvitedMove, Move};
-use quorarium::session::open::open_scenario;
+use quorarium_core::lesson::collection::{File, assemble};
+use quorarium_core::lesson::compile::read;
+use quorarium_core::lesson::passage::Kind;
+use quorarium_core::lesson::player::{Player, perform};
+use quorarium_core::lesson::reading::Reading;
+use quorarium_core::render::layouts::description::Description;
+use quorarium_core::render::layouts::invitation::{is_on_links, notes};
+use quorarium_core::scenario::parse::{parse, parse_statement};
+use quorarium_core::session::Session;
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::session::resolving::moves::{Actor, InvitedMove, Move};
 use std::rc::Rc;
 
 const STORY: &str = "cluster raft 3\ntimeout A\nsettle\nnote A leads.\ninvite \"<b>Cut</b> it off\"\nisolate A\nnote Alone.\n";

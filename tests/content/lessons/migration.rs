@@ -2,13 +2,13 @@
 
 use super::reader::{Reader, choices};
 use super::{COURSE, released_files, source};
-use quorarium::lesson::collection::assemble;
-use quorarium::lesson::player::{Goal, Pending, Player, Question, ShownBlock};
-use quorarium::lesson::prose::plain;
-use quorarium::lesson::reading::Run;
-use quorarium::lesson::{Block, Lesson, Part};
-use quorarium::session::Session;
-use quorarium::session::fleet::FleetSession;
+use quorarium_core::lesson::collection::assemble;
+use quorarium_core::lesson::player::{Goal, Pending, Player, Question, ShownBlock};
+use quorarium_core::lesson::prose::plain;
+use quorarium_core::lesson::reading::Run;
+use quorarium_core::lesson::{Block, Lesson, Part};
+use quorarium_core::session::Session;
+use quorarium_core::session::running::fleet::FleetSession;
 use std::rc::Rc;
 
 /// Two versions of a lesson.

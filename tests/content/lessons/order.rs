@@ -1,8 +1,8 @@
 //! What a lesson takes over from those before it: what was explained on the screen, and questions to recall.
 
 use super::file;
-use quorarium::lesson::Detail;
-use quorarium::lesson::collection::{Collection, assemble};
+use quorarium_core::lesson::Detail;
+use quorarium_core::lesson::collection::{Collection, assemble};
 
 /// A lesson of two parts; the second shows something for the first time.
 fn lesson(id: &str, shows: &str) -> String {

@@ -1,12 +1,12 @@
 //! A lesson that is shown one caption at a time: its stops, what its picture reveals, and the mistakes that its author can make.
 
 use super::{COURSE, OTHER, file, listed, source};
-use quorarium::lesson::collection::assemble;
-use quorarium::lesson::compile::read;
-use quorarium::lesson::overview::Kind;
-use quorarium::lesson::player::Player;
-use quorarium::lesson::prose::plain;
-use quorarium::lesson::{Detail, Lesson};
+use quorarium_core::lesson::collection::assemble;
+use quorarium_core::lesson::compile::read;
+use quorarium_core::lesson::overview::Kind;
+use quorarium_core::lesson::player::Player;
+use quorarium_core::lesson::prose::plain;
+use quorarium_core::lesson::{Detail, Lesson};
 use std::rc::Rc;
 
 const OWN: &str = include_str!("../../data/frozen/own-format7.md");

@@ -2,11 +2,11 @@
 
 use super::{COURSE, OTHER, SMALL, file};
 use crate::content::manual::is_page_of_the_app;
-use quorarium::lesson::collection::{Collection, assemble};
-use quorarium::lesson::course::Outline;
-use quorarium::lesson::path::LearningPath;
-use quorarium::lesson::path::guide::{Guide, Section, Suggestion, Target};
-use quorarium::practice::find_family;
+use quorarium_core::lesson::collection::{Collection, assemble};
+use quorarium_core::lesson::course::Outline;
+use quorarium_core::lesson::path::LearningPath;
+use quorarium_core::lesson::path::guide::{Guide, Section, Suggestion, Target};
+use quorarium_core::practice::find_family;
 
 const PATH: &str = "title = \"Mine\"
 

@@ -1,13 +1,14 @@
 //! What a part's picture shows, and what a reader is told when a goal can no longer be reached.
 
 use super::{COURSE, source};
-use quorarium::experiment::strip::Strip;
-use quorarium::lesson::player::{Pending, Player, perform, statements};
-use quorarium::lesson::prose::plain;
-use quorarium::lesson::{Block, Lesson};
-use quorarium::link::View;
-use quorarium::render::{Frame, svg};
-use quorarium::session::Session;
+use quorarium_core::experiment::strip::Strip;
+use quorarium_core::lesson::player::{Pending, Player, perform, statements};
+use quorarium_core::lesson::prose::plain;
+use quorarium_core::lesson::{Block, Lesson};
+use quorarium_core::link::View;
+use quorarium_core::render::Frame;
+use quorarium_core::render::markup::svg;
+use quorarium_core::session::Session;
 use std::rc::Rc;
 
 const OWN: &str = include_str!("../../data/frozen/own-format5.md");

@@ -1,12 +1,12 @@
 //! A lesson as its reader plays it, with wrong answers, detours and help.
 
 use super::{COURSE, OTHER, SMALL, source};
-use quorarium::lesson::player::{Goal, Outcome, Pending, Player, Question, ShownBlock};
-use quorarium::lesson::prose::{Inline, Prose, Text};
-use quorarium::lesson::{Block, Lesson};
-use quorarium::scenario::condition::Condition;
-use quorarium::scenario::parse::parse_statement;
-use quorarium::session::Session;
+use quorarium_core::lesson::player::{Goal, Outcome, Pending, Player, Question, ShownBlock};
+use quorarium_core::lesson::prose::{Inline, Prose, Text};
+use quorarium_core::lesson::{Block, Lesson};
+use quorarium_core::scenario::condition::Condition;
+use quorarium_core::scenario::parse::parse_statement;
+use quorarium_core::session::Session;
 use std::rc::Rc;
 
 fn lesson() -> Rc<Lesson> {

@@ -1,10 +1,10 @@
 //! Reads a part of a lesson as the page does, but without a browser.
 
-use quorarium::lesson::passage::Kind;
-use quorarium::lesson::player::{Player, Question, ShownBlock};
-use quorarium::lesson::reading::{Reading, Run};
-use quorarium::lesson::{Lesson, Predict};
-use quorarium::link::Query;
+use quorarium_core::lesson::passage::Kind;
+use quorarium_core::lesson::player::{Player, Question, ShownBlock};
+use quorarium_core::lesson::reading::{Reading, Run};
+use quorarium_core::lesson::{Lesson, Predict};
+use quorarium_core::link::Query;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 

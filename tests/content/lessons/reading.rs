@@ -2,18 +2,19 @@
 
 use super::reader::Reader;
 use super::{COURSE, released_files, source};
-use quorarium::lesson::collection::assemble;
-use quorarium::lesson::passage::{Kind, Passage};
-use quorarium::lesson::player::{Player, ShownBlock, perform};
-use quorarium::lesson::progress::last_part::LastPart;
-use quorarium::lesson::prose::Prose;
-use quorarium::lesson::reading::{Heading, Reading, Run};
-use quorarium::lesson::{Block, Lesson, overview};
-use quorarium::link::Query;
-use quorarium::render::description::Assembled;
-use quorarium::render::target::Target;
-use quorarium::session::fleet::FleetSession;
-use quorarium::session::{Session, watching};
+use quorarium_core::lesson::collection::assemble;
+use quorarium_core::lesson::passage::{Kind, Passage};
+use quorarium_core::lesson::player::{Player, ShownBlock, perform};
+use quorarium_core::lesson::progress::last_part::LastPart;
+use quorarium_core::lesson::prose::Prose;
+use quorarium_core::lesson::reading::{Heading, Reading, Run};
+use quorarium_core::lesson::{Block, Lesson, overview};
+use quorarium_core::link::Query;
+use quorarium_core::render::layouts::description::Assembled;
+use quorarium_core::render::parts::target::Target;
+use quorarium_core::session::Session;
+use quorarium_core::session::pacing::watching;
+use quorarium_core::session::running::fleet::FleetSession;
 use std::fs;
 use std::rc::Rc;
 

@@ -2,11 +2,12 @@
 
 use super::{COURSE, source};
 use crate::support::sweep;
-use quorarium::lesson::Lesson;
-use quorarium::lesson::player::{Pending, Player, ShownBlock, perform};
-use quorarium::link::Query;
-use quorarium::session::open::open_scenario;
-use quorarium::session::{Session, Simulation};
+use quorarium_core::lesson::Lesson;
+use quorarium_core::lesson::player::{Pending, Player, ShownBlock, perform};
+use quorarium_core::link::Query;
+use quorarium_core::session::Session;
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::session::running::simulation::Simulation;
 use std::rc::Rc;
 
 const OWN: &str = include_str!("../../data/frozen/own-format6.md");

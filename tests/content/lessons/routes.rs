@@ -1,9 +1,9 @@
 //! A goal is judged by what it says, on whichever route the reader takes.
 
 use super::COURSE;
-use quorarium::lesson::Block;
-use quorarium::lesson::player::{Pending, Player, perform};
-use quorarium::scenario::parse::parse_statement;
+use quorarium_core::lesson::Block;
+use quorarium_core::lesson::player::{Pending, Player, perform};
+use quorarium_core::scenario::parse::parse_statement;
 use std::rc::Rc;
 
 /// Plays a part up to its goals, and then makes these moves.

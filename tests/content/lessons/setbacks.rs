@@ -7,11 +7,11 @@ use super::source;
 use crate::support::noise::Noise;
 use crate::support::sweep;
 use attempt::Attempt;
-use quorarium::lesson::compile::read;
-use quorarium::lesson::player::{Player, Rewind, Setback, actions_since, perform, statements};
-use quorarium::lesson::prose::plain;
-use quorarium::session::Simulation;
-use quorarium::session::bookmark::BranchPoint;
+use quorarium_core::lesson::compile::read;
+use quorarium_core::lesson::player::{Player, Rewind, Setback, actions_since, perform, statements};
+use quorarium_core::lesson::prose::plain;
+use quorarium_core::session::past::bookmark::BranchPoint;
+use quorarium_core::session::running::simulation::Simulation;
 use std::rc::Rc;
 
 const OWN: &str = include_str!("../../data/frozen/own-format5.md");

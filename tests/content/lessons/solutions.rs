@@ -2,8 +2,8 @@
 
 use super::{COURSE, OTHER, SMALL, file};
 use crate::support::program::{folder, quorarium, written};
-use quorarium::lesson::collection::assemble;
-use quorarium::lesson::solution::Solution;
+use quorarium_core::lesson::collection::assemble;
+use quorarium_core::lesson::solution::Solution;
 use std::rc::Rc;
 
 const HONEST: &str =

@@ -2,16 +2,17 @@
 
 use super::COURSE;
 use super::wording::texts;
-use quorarium::lesson::check::{Answer, Guesses, LoneVerdicts, Overlaps, check};
-use quorarium::lesson::course::{Overview, is_core};
-use quorarium::lesson::passage::{Kind, Passage};
-use quorarium::lesson::player::{Outcome, Player, Question, ShownBlock};
-use quorarium::lesson::prose::plain;
-use quorarium::lesson::reading::{Reading, Run};
-use quorarium::lesson::{Block, Lesson};
-use quorarium::scenario::picture_parts::Part;
-use quorarium::session::fleet::FleetSession;
-use quorarium::session::{Session, Simulation};
+use quorarium_core::lesson::check::{Answer, Guesses, LoneVerdicts, Overlaps, check};
+use quorarium_core::lesson::course::{Overview, is_core};
+use quorarium_core::lesson::passage::{Kind, Passage};
+use quorarium_core::lesson::player::{Outcome, Player, Question, ShownBlock};
+use quorarium_core::lesson::prose::plain;
+use quorarium_core::lesson::reading::{Reading, Run};
+use quorarium_core::lesson::{Block, Lesson};
+use quorarium_core::scenario::picture_parts::Part;
+use quorarium_core::session::Session;
+use quorarium_core::session::running::fleet::FleetSession;
+use quorarium_core::session::running::simulation::Simulation;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 

@@ -1,12 +1,12 @@
 //! What a reader finds at a stop: the author's headline, the chosen buttons, the slider, and the way back to the script.
 
 use super::{COURSE, listed, source};
-use quorarium::lesson::check::check;
-use quorarium::lesson::compile::read;
-use quorarium::lesson::player::{Outcome, Pending, Player, ShownBlock, perform};
-use quorarium::lesson::prose::{LinkTarget, plain, targets};
-use quorarium::lesson::{Block, Control, Lesson};
-use quorarium::session::Session;
+use quorarium_core::lesson::check::check;
+use quorarium_core::lesson::compile::read;
+use quorarium_core::lesson::player::{Outcome, Pending, Player, ShownBlock, perform};
+use quorarium_core::lesson::prose::{LinkTarget, plain, targets};
+use quorarium_core::lesson::{Block, Control, Lesson};
+use quorarium_core::session::Session;
 use std::rc::Rc;
 
 const OWN: &str = include_str!("../../data/frozen/own-format6.md");

@@ -1,10 +1,10 @@
 //! The course teaches the field's standard terms, and neither the lessons nor the page use words of our own in their place.
 
 use super::COURSE;
-use quorarium::lesson::course::{ABOUT, ASKED, TERMS, lessons};
-use quorarium::lesson::prose::{Prose, Text, plain};
-use quorarium::lesson::{Block, Lesson};
-use quorarium::presets;
+use quorarium_core::lesson::course::{ABOUT, ASKED, TERMS, lessons};
+use quorarium_core::lesson::prose::{Prose, Text, plain};
+use quorarium_core::lesson::{Block, Lesson};
+use quorarium_core::presets;
 
 /// The terms that a student needs in order to read the papers and pass an exam.
 #[rustfmt::skip]

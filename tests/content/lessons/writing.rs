@@ -2,7 +2,7 @@
 
 use super::breaks::complaints;
 use super::{OTHER, SMALL, file, source};
-use quorarium::lesson::Block;
+use quorarium_core::lesson::Block;
 
 /// [`SMALL`] with each of these replacements, whose old text must occur exactly once.
 fn small_with(replacements: &[(&str, &str)]) -> String {

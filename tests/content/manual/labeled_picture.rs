@@ -2,11 +2,13 @@
 
 use super::reading::read;
 use crate::support::generated;
-use quorarium::render::layout::Beside;
-use quorarium::render::stage::{self, Seen, StageParams};
-use quorarium::render::stylesheet::{Theme, stylesheet};
-use quorarium::render::{Anchor, Form, Frame, Point, Shape, px, svg};
-use quorarium::session::runner::end_of_scenario;
+use quorarium_core::render::layouts::stage;
+use quorarium_core::render::markup::stylesheet::{Theme, stylesheet};
+use quorarium_core::render::markup::svg;
+use quorarium_core::render::parts::layout::Beside;
+use quorarium_core::render::parts::viewpoint::{Seen, StageParams};
+use quorarium_core::render::{Anchor, Form, Frame, Point, Shape, px};
+use quorarium_core::session::reporting::runner::end_of_scenario;
 
 const STAGE: Frame = Frame { width: 1_040, height: 540 };
 

@@ -2,20 +2,21 @@
 
 use super::reading::{Names, fields, first_column, listed, literals, names, passage, unwrapped};
 use crate::support::program::quorarium;
-use quorarium::catalog::{self, is_custom};
-use quorarium::exercise::catalog::EXERCISE_LESSONS;
-use quorarium::exercise::suites::Suites;
-use quorarium::fleet::variables;
-use quorarium::lesson::{Control, Detail};
-use quorarium::link::ready::READY_LABS;
-use quorarium::link::{Link, QUESTION_PARAMETERS, View};
-use quorarium::practice::Group;
-use quorarium::presets::LECTURE_CARDS;
-use quorarium::protocols::PROTOCOLS;
-use quorarium::render::diagram::DIAGRAMS;
-use quorarium::session::runner::run_scenario;
 use quorarium::web::embed::options::{Controls, Theme};
 use quorarium::web::embed::snippets::Tool;
+use quorarium_core::catalog;
+use quorarium_core::catalog::custom::is_custom;
+use quorarium_core::exercise::catalog::EXERCISE_LESSONS;
+use quorarium_core::exercise::suites::Suites;
+use quorarium_core::lesson::{Control, Detail};
+use quorarium_core::link::ready::READY_LABS;
+use quorarium_core::link::{Link, QUESTION_PARAMETERS, View};
+use quorarium_core::practice::Group;
+use quorarium_core::presets::LECTURE_CARDS;
+use quorarium_core::render::charts::diagram::DIAGRAMS;
+use quorarium_core::session::reporting::runner::run_scenario;
+use quorarium_engine::fleet::variables;
+use quorarium_engine::protocols::PROTOCOLS;
 
 const CLI: &str = "docs/cli.md";
 const EMBEDDING: &str = "docs/embedding.md";
@@ -198,6 +199,6 @@ fn the_options_of_an_embed_are_listed() {
 
 #[test]
 fn the_parts_of_the_plain_picture_are_listed() {
-    let words = quorarium::scenario::picture_parts::Part::NAMED.iter().map(|(_, word)| word);
+    let words = quorarium_core::scenario::picture_parts::Part::NAMED.iter().map(|(_, word)| word);
     assert_eq!(first_column("docs/pictures.md", "## Parts"), names(words));
 }

@@ -1,10 +1,10 @@
 //! A count or a limit in the manual that repeats the code has the same value as the code.
 
 use super::reading::{passage, read, unwrapped};
-use quorarium::exercise::catalog::{EXERCISE_LESSONS, find_exercise_lesson};
-use quorarium::lesson::course::lessons;
-use quorarium::practice::topics::TOPICS;
-use quorarium::presets::LECTURE_CARDS;
+use quorarium_core::exercise::catalog::{EXERCISE_LESSONS, find_exercise_lesson};
+use quorarium_core::lesson::course::lessons;
+use quorarium_core::practice::topics::TOPICS;
+use quorarium_core::presets::LECTURE_CARDS;
 
 const WORDS: &str = "zero one two three four five six seven eight nine ten eleven twelve";
 

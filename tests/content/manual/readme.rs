@@ -1,10 +1,10 @@
 //! The README's scenario runs,  and it links to every protocol.
 
 use super::reading::read;
-use quorarium::catalog::SERVICES;
-use quorarium::protocols::PROTOCOLS;
+use quorarium_core::catalog::SERVICES;
+use quorarium_engine::protocols::PROTOCOLS;
 
-use quorarium::session::runner::run_scenario;
+use quorarium_core::session::reporting::runner::run_scenario;
 
 #[test]
 fn the_scenario_passes_and_fails_without_its_partition() {

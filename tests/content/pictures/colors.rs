@@ -1,11 +1,11 @@
 //! Checks that rival terms differ in color, and that a picture takes its colors from the run.
 
 use super::walk::Picture;
-use quorarium::protocol::epoch::Epoch;
-use quorarium::render::node::latest_view;
-use quorarium::render::target::Target;
-use quorarium::render::{Form, Shape};
-use quorarium::session::scene::Scene;
+use quorarium_core::render::parts::node::latest_view;
+use quorarium_core::render::parts::target::Target;
+use quorarium_core::render::{Form, Shape};
+use quorarium_core::session::showing::scene::Scene;
+use quorarium_engine::protocol::epoch::Epoch;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub fn check(picture: &Picture) -> Vec<String> {

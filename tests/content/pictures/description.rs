@@ -4,14 +4,14 @@ use super::fonts::Fonts;
 use super::overviews::{FRAMES, draw};
 use crate::support::program::{folder, quorarium};
 use crate::support::scenarios::{open, open_inline};
-use quorarium::handout::images::{Images, Look};
-use quorarium::lesson::compile;
-use quorarium::lesson::player::{Pending, Player};
-use quorarium::presets;
-use quorarium::render::stylesheet::{Theme, stylesheet};
-use quorarium::render::{mermaid, still};
-use quorarium::scenario::drawing::PictureKind;
-use quorarium::session::Session;
+use quorarium_core::handout::images::{Images, Look};
+use quorarium_core::lesson::compile;
+use quorarium_core::lesson::player::{Pending, Player};
+use quorarium_core::presets;
+use quorarium_core::render::markup::stylesheet::{Theme, stylesheet};
+use quorarium_core::render::stills::{mermaid, still};
+use quorarium_core::scenario::drawing::PictureKind;
+use quorarium_core::session::Session;
 use std::rc::Rc;
 
 const TWO_SITES: &str = include_str!("../../data/two-sites.md");
@@ -139,7 +139,7 @@ fn compare_stops<'t>(stories: impl Iterator<Item = &'t str>) -> usize {
         let mut session = open(text);
         let mut look = Look::default();
         (look.width, look.theme) = (Some(still::WIDTH), Theme::Light);
-        let branch = quorarium::session::bookmark::Bookmark::of(&session).branch;
+        let branch = quorarium_core::session::past::bookmark::Bookmark::of(&session).branch;
         let Some(mut images) = Images::of_story(open(text), &branch, look) else { continue };
 
         let stops = session.stops();
@@ -156,7 +156,8 @@ fn compare_stops<'t>(stories: impl Iterator<Item = &'t str>) -> usize {
             if session.picture(None).kind == PictureKind::History {
                 continue;
             }
-            let index = images.index_at(&quorarium::session::bookmark::Bookmark::of(&session));
+            let index =
+                images.index_at(&quorarium_core::session::past::bookmark::Bookmark::of(&session));
             let caption = images.list()[index].1.to_string();
             let of_stop = tallies_and_kind(&images.svg(index), &caption);
             assert_eq!(

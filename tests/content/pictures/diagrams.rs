@@ -1,15 +1,15 @@
 //! The diagrams of lessons agree with the protocols at every step, and are legible.
 
 use super::fonts::Fonts;
-use quorarium::lesson::player::perform;
-use quorarium::protocol::inspect::Glyph;
-use quorarium::render::Shape;
-use quorarium::render::diagram::{Chart, Diagram, Look, Route};
-use quorarium::render::layout::Bounds;
-use quorarium::scenario::parse::parse;
-use quorarium::session::Session;
-use quorarium::session::scene::NodeScene;
-use quorarium::sim::trace::TraceLine;
+use quorarium_core::lesson::player::perform;
+use quorarium_core::render::Shape;
+use quorarium_core::render::charts::diagram::{Chart, Diagram, Look, Route};
+use quorarium_core::render::parts::layout::Bounds;
+use quorarium_core::scenario::parse::parse;
+use quorarium_core::session::Session;
+use quorarium_core::session::showing::scene::NodeScene;
+use quorarium_engine::protocol::inspect::Glyph;
+use quorarium_engine::sim::trace::TraceLine;
 use std::collections::BTreeSet;
 
 /// A split vote, a failover and a stale leader, in a cluster with nodes A to G.

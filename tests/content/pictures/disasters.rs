@@ -2,10 +2,10 @@
 
 use super::fonts::Fonts;
 use super::overviews::{FRAMES, draw};
-use quorarium::lesson::compile;
-use quorarium::lesson::player::{Player, perform};
-use quorarium::session::Session;
-use quorarium::session::consequences::violations_label;
+use quorarium_core::lesson::compile;
+use quorarium_core::lesson::player::{Player, perform};
+use quorarium_core::session::Session;
+use quorarium_core::session::showing::consequences::violations_label;
 use std::rc::Rc;
 
 /// A lesson with one stop, whose picture block begins on line 15.

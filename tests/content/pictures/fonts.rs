@@ -1,9 +1,10 @@
 //! Measures the texts of a picture with the page's own style sheets and fonts.
 
 use crate::support::generated;
-use quorarium::render::layout::Bounds;
-use quorarium::render::stylesheet::{Theme, stylesheet};
-use quorarium::render::{Anchor, Form, Frame, Point, Shape, svg};
+use quorarium_core::render::markup::stylesheet::{Theme, stylesheet};
+use quorarium_core::render::markup::svg;
+use quorarium_core::render::parts::layout::Bounds;
+use quorarium_core::render::{Anchor, Form, Frame, Point, Shape};
 use skrifa::instance::Size;
 use skrifa::{FontRef, MetadataProvider};
 use std::cell::RefCell;

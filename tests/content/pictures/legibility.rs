@@ -3,9 +3,9 @@
 use super::fonts::Text;
 use super::messages::token_keys;
 use super::walk::Picture;
-use quorarium::protocol::cluster::NodeId;
-use quorarium::render::layout::Bounds;
-use quorarium::render::target::Target;
+use quorarium_core::render::parts::layout::Bounds;
+use quorarium_core::render::parts::target::Target;
+use quorarium_engine::protocol::cluster::NodeId;
 
 /// The smallest font size, in pixels.
 const SMALLEST: f32 = 12.0;

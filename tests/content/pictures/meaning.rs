@@ -5,12 +5,13 @@ use super::fonts::Fonts;
 use super::messages::{cards, words};
 use super::walk::Picture;
 use crate::support::scenarios::open_inline;
-use quorarium::protocol::profile;
-use quorarium::render::layout::{Beside, Bounds, length};
-use quorarium::render::stage::{self, Seen, StageParams};
-use quorarium::render::target::Target;
-use quorarium::render::{Form, Frame, Point, Shape};
-use quorarium::session::scene::{MessageEnd, MessageScene, Scene};
+use quorarium_core::render::layouts::stage;
+use quorarium_core::render::parts::layout::{Beside, Bounds, length};
+use quorarium_core::render::parts::target::Target;
+use quorarium_core::render::parts::viewpoint::{Seen, StageParams};
+use quorarium_core::render::{Form, Frame, Point, Shape};
+use quorarium_core::session::showing::scene::{MessageEnd, MessageScene, Scene};
+use quorarium_engine::protocol::profile;
 
 /// The number of points at which a line is examined.
 const SAMPLES: i32 = 60;

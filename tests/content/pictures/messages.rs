@@ -2,12 +2,12 @@
 
 use super::fonts::Fonts;
 use super::walk::Picture;
-use quorarium::protocol::cluster::NodeId;
-use quorarium::protocol::command::written;
-use quorarium::protocol::time::Micros;
-use quorarium::render::layout::{Bounds, Layout};
-use quorarium::render::{Form, Point, Shape};
-use quorarium::session::scene::{MessageScene, Scene};
+use quorarium_core::render::parts::layout::{Bounds, Layout};
+use quorarium_core::render::{Form, Point, Shape};
+use quorarium_core::session::showing::scene::{MessageScene, Scene};
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::command::written;
+use quorarium_engine::protocol::time::Micros;
 
 /// The most cards in a picture.
 const CARDS_MAX: usize = 4;

@@ -3,15 +3,15 @@
 use super::fonts::{Fonts, Text};
 use super::meaning::misleading;
 use crate::content::lessons::COURSE;
-use quorarium::lesson::Detail;
-use quorarium::lesson::overview::Kind;
-use quorarium::lesson::player::{Pending, Player, perform};
-use quorarium::render::layout::Beside;
-use quorarium::render::plain::why_rows;
-use quorarium::render::target::Target;
-use quorarium::render::{Frame, Shape};
-use quorarium::scenario::picture_parts::Part;
-use quorarium::session::Session;
+use quorarium_core::lesson::Detail;
+use quorarium_core::lesson::overview::Kind;
+use quorarium_core::lesson::player::{Pending, Player, perform};
+use quorarium_core::render::layouts::plain::why_rows;
+use quorarium_core::render::parts::layout::Beside;
+use quorarium_core::render::parts::target::Target;
+use quorarium_core::render::{Frame, Shape};
+use quorarium_core::scenario::picture_parts::Part;
+use quorarium_core::session::Session;
 use std::rc::Rc;
 
 /// The stage in windows of 1366×650, 390×844, 683×325 and 320×256.
@@ -191,7 +191,8 @@ fn a_long_log_shows_its_latest_entry_and_counts_the_others() {
 #[test]
 fn a_variable_gets_a_column_and_entries_stand_under_their_indexes() {
     let source =
-        quorarium::lesson::compile::read(include_str!("../../data/frozen/own-format8.md")).unwrap();
+        quorarium_core::lesson::compile::read(include_str!("../../data/frozen/own-format8.md"))
+            .unwrap();
     let (player, session) = Player::enter(Rc::new(source.lesson), 0).unwrap();
     let texts = Fonts::new().texts(&draw(&player, &session, FRAMES[0]), "stage");
     let of = |owner: &str| {
@@ -224,7 +225,7 @@ fn the_message_that_a_stop_is_about_has_a_card() {
 /// The words of one shape in the last picture of a lesson with these blocks.
 fn words_at_the_end(blocks: &str, owner: &str) -> String {
     let front = "+++\nformat = 1\nid = \"own\"\ntitle = \"Own\"\nminutes = 1\n+++\n## One\n";
-    let source = quorarium::lesson::compile::read(&format!("{front}{blocks}")).unwrap();
+    let source = quorarium_core::lesson::compile::read(&format!("{front}{blocks}")).unwrap();
     let (mut player, mut session) = Player::enter(Rc::new(source.lesson), 0).unwrap();
     while player.pending() != Pending::Nothing {
         player.go_on(&mut session).unwrap();

@@ -6,14 +6,15 @@ use super::messages::cards;
 use super::overviews::illegible;
 use crate::support::scenarios::{manual_figures, open, open_inline};
 use crate::support::{figures, generated, sweep};
-use quorarium::handout::images::{Images, Look};
-use quorarium::presets::LECTURES;
-use quorarium::render::description::Description;
-use quorarium::render::layout::{Beside, Bounds};
-use quorarium::render::plain;
-use quorarium::render::stylesheet::Theme;
-use quorarium::render::{Form, Frame, Shape, still};
-use quorarium::session::Session;
+use quorarium_core::handout::images::{Images, Look};
+use quorarium_core::presets::LECTURES;
+use quorarium_core::render::layouts::description::Description;
+use quorarium_core::render::layouts::plain;
+use quorarium_core::render::markup::stylesheet::Theme;
+use quorarium_core::render::parts::layout::{Beside, Bounds};
+use quorarium_core::render::stills::still;
+use quorarium_core::render::{Form, Frame, Shape};
+use quorarium_core::session::Session;
 
 /// A column of documentation, a phone and a laptop.
 const WIDTHS: [u32; 3] = [686, 358, 1_180];

@@ -1,14 +1,14 @@
 //! The runs whose pictures are checked, and the sizes at which each is shown.
 
 use crate::content::lessons::COURSE;
-use quorarium::lesson::player::{Pending, Player, perform};
-use quorarium::lesson::{Detail, Lesson};
-use quorarium::presets::{LECTURES, PRESETS};
-use quorarium::render::Frame;
-use quorarium::render::emphasis::Emphasis;
-use quorarium::render::layout::Beside;
-use quorarium::session::Session;
-use quorarium::session::open::open_within;
+use quorarium_core::lesson::player::{Pending, Player, perform};
+use quorarium_core::lesson::{Detail, Lesson};
+use quorarium_core::presets::{LECTURES, PRESETS};
+use quorarium_core::render::Frame;
+use quorarium_core::render::marks::emphasis::Emphasis;
+use quorarium_core::render::parts::layout::Beside;
+use quorarium_core::session::Session;
+use quorarium_core::session::opening::open::open_within;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 

@@ -3,12 +3,15 @@
 use super::fonts::{Fonts, sheet};
 use super::runs::{self, Run, Stretch};
 use crate::support::sweep;
-use quorarium::protocol::time::Micros;
-use quorarium::render::layout::Layout;
-use quorarium::render::stage::{self, Seen, Stage, StageParams};
-use quorarium::render::{Form, Frame, Point, Shape, quorum, svg};
-use quorarium::session::Session;
-use quorarium::session::scene::Scene;
+use quorarium_core::render::layouts::stage::{self, Stage};
+use quorarium_core::render::marks::quorum;
+use quorarium_core::render::markup::svg;
+use quorarium_core::render::parts::layout::Layout;
+use quorarium_core::render::parts::viewpoint::{Seen, StageParams};
+use quorarium_core::render::{Form, Frame, Point, Shape};
+use quorarium_core::session::Session;
+use quorarium_core::session::showing::scene::Scene;
+use quorarium_engine::protocol::time::Micros;
 use std::collections::{BTreeMap, BTreeSet};
 use std::{env, fs};
 

@@ -3,10 +3,10 @@
 use super::oracle::{Oracle, Question, Verdict};
 use super::texts::{self, Text, WORDING, has_words};
 use super::{ORACLES, simulator};
-use quorarium::protocol::assertion::{Assertion, Mood};
-use quorarium::protocol::value::Value;
-use quorarium::sim::event::{Event, EventKind};
-use quorarium::sim::world::World;
+use quorarium_engine::protocol::assertion::{Assertion, Mood};
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::sim::event::{Event, EventKind};
+use quorarium_engine::sim::world::World;
 use std::collections::BTreeMap;
 
 /// The verbs whose claims must stay true.

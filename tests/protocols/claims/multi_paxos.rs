@@ -4,12 +4,12 @@ use super::oracle::{Oracle, Question, Verdict};
 use super::paxos::{always, at_its_step, epoch, names};
 use super::runs::faults_of;
 use super::texts::Text;
-use quorarium::protocol::assertion::claims;
-use quorarium::protocol::cluster::NodeId;
-use quorarium::protocol::inspect::LogCell;
-use quorarium::protocol::value::Value;
-use quorarium::protocols::multi_paxos::node::Persistent;
-use quorarium::sim::world::World;
+use quorarium_engine::protocol::assertion::claims;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::inspect::LogCell;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::protocols::multi_paxos::node::Persistent;
+use quorarium_engine::sim::world::World;
 
 pub const ORACLE: Oracle = Oracle {
     protocols: &["multi-paxos"],

@@ -1,10 +1,10 @@
 //! An oracle decides a protocol's claims from the world and its ghost. It never calls the code that
 //! worded them.
 
-use quorarium::protocol::cluster::{NodeId, NodeSet};
-use quorarium::protocol::value::Value;
-use quorarium::sim::event::Event;
-use quorarium::sim::world::World;
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::sim::event::Event;
+use quorarium_engine::sim::world::World;
 
 pub struct Oracle {
     /// The protocols whose claims it decides. The first is the prefix of its own rules' IDs.

@@ -3,16 +3,16 @@
 use super::oracle::{Oracle, Question, Verdict};
 use super::runs::faults_of;
 use super::texts::Text;
-use quorarium::presets::{LECTURES, PRESETS};
-use quorarium::protocol::assertion::{Mood, claims};
-use quorarium::protocol::cluster::NodeId;
-use quorarium::protocol::command::in_sentence;
-use quorarium::protocol::epoch::Epoch;
-use quorarium::protocol::inspect::{BallotRow, RequestStatus};
-use quorarium::protocol::value::Value;
-use quorarium::protocols::ballot::Ballot;
-use quorarium::session::open::open_scenario;
-use quorarium::sim::world::World;
+use quorarium_core::presets::{LECTURES, PRESETS};
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_engine::protocol::assertion::{Mood, claims};
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::command::in_sentence;
+use quorarium_engine::protocol::epoch::Epoch;
+use quorarium_engine::protocol::inspect::{BallotRow, RequestStatus};
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::protocols::ballot::Ballot;
+use quorarium_engine::sim::world::World;
 
 pub const ORACLE: Oracle = Oracle {
     protocols: &["paxos"],

@@ -3,13 +3,13 @@
 use super::oracle::{Oracle, Question, Verdict, number};
 use super::runs::faults_of;
 use super::texts::Text;
-use quorarium::protocol::assertion::claims;
-use quorarium::protocol::cluster::NodeId;
-use quorarium::protocol::command::in_sentence;
-use quorarium::protocol::value::Value;
-use quorarium::sim::network::{Body, CLIENT_NETWORK, Endpoint};
-use quorarium::sim::world::World;
-use quorarium::sim::world::queries::fields;
+use quorarium_engine::protocol::assertion::claims;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::command::in_sentence;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::sim::network::{Body, CLIENT_NETWORK, Endpoint};
+use quorarium_engine::sim::world::World;
+use quorarium_engine::sim::world::queries::fields;
 
 pub const ORACLE: Oracle = Oracle {
     protocols: &["pbft"],

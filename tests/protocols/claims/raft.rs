@@ -3,11 +3,11 @@
 use super::oracle::{Oracle, Question, Verdict, number};
 use super::runs::faults_of;
 use super::texts::Text;
-use quorarium::protocol::assertion::claims;
-use quorarium::protocol::cluster::NodeId;
-use quorarium::protocol::inspect::NodeView;
-use quorarium::protocol::value::Value;
-use quorarium::sim::world::World;
+use quorarium_engine::protocol::assertion::claims;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::inspect::NodeView;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::sim::world::World;
 
 pub const ORACLE: Oracle = Oracle {
     protocols: &["raft", "etcd", "two-phase-commit-raft"],

@@ -1,10 +1,10 @@
 //! The claims of the register without quorums.
 
 use super::oracle::{Oracle, Question, Verdict};
-use quorarium::protocol::Protocol;
-use quorarium::protocol::cluster::NodeId;
-use quorarium::protocol::inspect::Variable;
-use quorarium::protocols::register::node::{Persistent, Register};
+use quorarium_engine::protocol::Protocol;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::inspect::Variable;
+use quorarium_engine::protocols::register::node::{Persistent, Register};
 
 pub const ORACLE: Oracle = Oracle { protocols: &["register"], wording: &[], decide };
 

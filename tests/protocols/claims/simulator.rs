@@ -2,12 +2,12 @@
 
 use super::oracle::{Oracle, Question, Verdict};
 use super::texts::has_words;
-use quorarium::protocol::cluster::NodeId;
-use quorarium::protocol::consequence::Consequence;
-use quorarium::protocol::recovery::DURABILITY;
-use quorarium::sim::event::{Event, EventKind};
-use quorarium::sim::network::Endpoint;
-use quorarium::sim::world::World;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::consequence::Consequence;
+use quorarium_engine::protocol::recovery::DURABILITY;
+use quorarium_engine::sim::event::{Event, EventKind};
+use quorarium_engine::sim::network::Endpoint;
+use quorarium_engine::sim::world::World;
 
 pub const ORACLE: Oracle = Oracle { protocols: &[], wording: &[], decide };
 

@@ -1,11 +1,11 @@
 //! Collects everything that is said at a step, and finds the words in it that make claims.
 
-use quorarium::protocol::assertion::Assertion;
-use quorarium::protocol::fact::fill;
-use quorarium::protocol::key_moment::Phrase;
-use quorarium::protocol::value::Value;
-use quorarium::sim::event::Event;
-use quorarium::sim::world::World;
+use quorarium_engine::protocol::assertion::Assertion;
+use quorarium_engine::protocol::fact::fill;
+use quorarium_engine::protocol::key_moment::Phrase;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::sim::event::Event;
+use quorarium_engine::sim::world::World;
 
 /// The words that make a claim in every protocol, each with the verb that a text must then carry.
 pub const WORDING: &[(&str, &str)] = &[

@@ -5,10 +5,10 @@ use super::oracle::{Oracle, Question, Verdict, number};
 use super::runs::faults_of;
 use super::simulator::has_sent;
 use super::texts::Text;
-use quorarium::protocol::assertion::claims;
-use quorarium::protocol::cluster::{NodeId, NodeSet};
-use quorarium::protocol::value::Value;
-use quorarium::sim::world::World;
+use quorarium_engine::protocol::assertion::claims;
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::sim::world::World;
 
 pub const ORACLE: Oracle = Oracle {
     protocols: &["two-phase-commit", "two-phase-commit-raft"],

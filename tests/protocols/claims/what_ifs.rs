@@ -9,17 +9,17 @@ use super::checker::{Checker, Findings};
 use super::runs::visit;
 use crate::support::files::files_below;
 use crate::support::generated;
-use quorarium::lesson::course::{Overview, is_core};
-use quorarium::lesson::player::{Player, perform};
-use quorarium::lesson::reading::Reading;
-use quorarium::lesson::{Lesson, compile};
-use quorarium::presets::LECTURES;
-use quorarium::protocol::digest::Digest;
-use quorarium::session::Session;
-use quorarium::session::open::open_scenario;
-use quorarium::session::why_not::{Span, WhatIf, Wording};
-use quorarium::sim::world::World;
 use quorarium::web::lab::state::{LabState, fresh_text};
+use quorarium_core::lesson::course::{Overview, is_core};
+use quorarium_core::lesson::player::{Player, perform};
+use quorarium_core::lesson::reading::Reading;
+use quorarium_core::lesson::{Lesson, compile};
+use quorarium_core::presets::LECTURES;
+use quorarium_core::session::Session;
+use quorarium_core::session::explaining::why_not::{Span, WhatIf, Wording};
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_engine::protocol::digest::Digest;
+use quorarium_engine::sim::world::World;
 use std::collections::BTreeMap;
 use std::fs;
 use std::rc::Rc;
@@ -129,7 +129,7 @@ impl Played {
     fn watch(&self) -> u32 {
         let mut lab = LabState::new(self.session.copy());
         lab.replay_outcome(self.span.from + 1, &self.told);
-        let skipped = quorarium::session::watching::skipped_in_what_if(
+        let skipped = quorarium_core::session::pacing::watching::skipped_in_what_if(
             &self.session,
             self.span.from,
             &self.told.deciding_steps,

@@ -4,16 +4,16 @@ use super::oracle::{Oracle, Question, Verdict};
 use super::runs::faults_of;
 use super::simulator::has_sent;
 use super::texts::Text;
-use quorarium::protocol::assertion::claims;
-use quorarium::protocol::cluster::NodeId;
-use quorarium::protocol::inspect::LogCell;
-use quorarium::protocol::value::Value;
-use quorarium::protocols::zab::history::Zxid;
-use quorarium::protocols::zab::message::ZabMessage;
-use quorarium::protocols::zab::node::Persistent;
-use quorarium::protocols::zab::vote::Vote;
-use quorarium::sim::network::{Body, Endpoint};
-use quorarium::sim::world::World;
+use quorarium_engine::protocol::assertion::claims;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::inspect::LogCell;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::protocols::zab::history::Zxid;
+use quorarium_engine::protocols::zab::message::ZabMessage;
+use quorarium_engine::protocols::zab::node::Persistent;
+use quorarium_engine::protocols::zab::vote::Vote;
+use quorarium_engine::sim::network::{Body, Endpoint};
+use quorarium_engine::sim::world::World;
 
 pub const ORACLE: Oracle = Oracle {
     protocols: &["zab", "zookeeper"],

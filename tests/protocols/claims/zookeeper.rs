@@ -5,8 +5,8 @@ use super::runs::faults_of;
 use super::simulator::has_sent;
 use super::texts::Text;
 use super::zab::{cell, is_cut_off, zxids};
-use quorarium::protocol::assertion::claims;
-use quorarium::protocol::value::Value;
+use quorarium_engine::protocol::assertion::claims;
+use quorarium_engine::protocol::value::Value;
 
 pub const ORACLE: Oracle = Oracle {
     protocols: &["zookeeper"],

@@ -2,15 +2,15 @@
 
 use super::{does, run};
 use crate::support::sweep;
-use quorarium::fleet::descriptor::RangeId;
-use quorarium::fleet::record::Unrecorded;
-use quorarium::protocol::cluster::NodeId;
-use quorarium::protocol::value::Value;
-use quorarium::render::fleet::Moment;
-use quorarium::scenario::evaluate::Facts;
-use quorarium::session::fleet::open_range;
-use quorarium::session::fleet::swarm::Run;
-use quorarium::sim::random::{Source, Streams};
+use quorarium_core::render::charts::fleet::Moment;
+use quorarium_core::scenario::evaluate::Facts;
+use quorarium_core::session::running::fleet::open_range;
+use quorarium_core::session::running::fleet::swarm::Run;
+use quorarium_engine::fleet::descriptor::RangeId;
+use quorarium_engine::fleet::record::Unrecorded;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::sim::random::{Source, Streams};
 
 /// A random run that has recovered from its faults.
 fn recovered(seed: u32) -> Run {

@@ -1,15 +1,15 @@
 //! A Multi-Paxos node alone, and the messages that it is handed.
 
 pub use crate::support::single_node::{NodeBuilder, SingleNode, Step};
-use quorarium::protocol::cluster::{ClientId, Cluster, NodeId};
-use quorarium::protocol::command::{Command, Operation, Reply};
-use quorarium::protocol::outbox::{Effect, Request};
-use quorarium::protocol::{Given, Message, Protocol, Stable};
-use quorarium::protocols::ballot::Ballot;
-use quorarium::protocols::multi_paxos::MultiPaxos;
-use quorarium::protocols::multi_paxos::message::PaxosMessage;
-use quorarium::protocols::multi_paxos::node::{PaxosTimer, Persistent};
-use quorarium::protocols::multi_paxos::slots::{Decree, Slots, Vote};
+use quorarium_engine::protocol::cluster::{ClientId, Cluster, NodeId};
+use quorarium_engine::protocol::command::{Command, Operation, Reply};
+use quorarium_engine::protocol::outbox::{Effect, Request};
+use quorarium_engine::protocol::{Given, Message, Protocol, Stable};
+use quorarium_engine::protocols::ballot::Ballot;
+use quorarium_engine::protocols::multi_paxos::MultiPaxos;
+use quorarium_engine::protocols::multi_paxos::message::PaxosMessage;
+use quorarium_engine::protocols::multi_paxos::node::{PaxosTimer, Persistent};
+use quorarium_engine::protocols::multi_paxos::slots::{Decree, Slots, Vote};
 
 pub const A: NodeId = NodeId(0);
 pub const B: NodeId = NodeId(1);

@@ -1,9 +1,9 @@
 //! PMS §2.2, Phase 1, for all slots at once (§3), and what must be on disk before it (§2.5).
 
 use super::harness::*;
-use quorarium::protocols::multi_paxos::message::PaxosMessage;
-use quorarium::protocols::multi_paxos::node::PaxosTimer;
-use quorarium::protocols::multi_paxos::rules::*;
+use quorarium_engine::protocols::multi_paxos::message::PaxosMessage;
+use quorarium_engine::protocols::multi_paxos::node::PaxosTimer;
+use quorarium_engine::protocols::multi_paxos::rules::*;
 
 /// Ballots are compared by round, then by node.
 #[test]

@@ -1,11 +1,11 @@
 //! PMS §2.2, Phase 2, learning (§2.3), and PMMC's commander and replica.
 
 use super::harness::*;
-use quorarium::protocol::cluster::NodeId;
-use quorarium::protocol::command::Reply;
-use quorarium::protocols::multi_paxos::message::PaxosMessage;
-use quorarium::protocols::multi_paxos::node::PaxosTimer;
-use quorarium::protocols::multi_paxos::rules::*;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::command::Reply;
+use quorarium_engine::protocols::multi_paxos::message::PaxosMessage;
+use quorarium_engine::protocols::multi_paxos::node::PaxosTimer;
+use quorarium_engine::protocols::multi_paxos::rules::*;
 
 /// Phase 2 (b): no Prepare needs to have come before; to accept is to promise.
 #[test]

@@ -1,11 +1,11 @@
 //! Where an invariant looks, and what a disk may be given: what a run seldom shows.
 
 use super::harness::*;
-use quorarium::protocol::cluster::{Cluster, NodeId};
-use quorarium::protocol::invariant::Witness;
-use quorarium::protocol::{Given, Protocol, Stable};
-use quorarium::protocols::multi_paxos::MultiPaxos;
-use quorarium::protocols::multi_paxos::node::Persistent;
+use quorarium_engine::protocol::cluster::{Cluster, NodeId};
+use quorarium_engine::protocol::invariant::Witness;
+use quorarium_engine::protocol::{Given, Protocol, Stable};
+use quorarium_engine::protocols::multi_paxos::MultiPaxos;
+use quorarium_engine::protocols::multi_paxos::node::Persistent;
 use std::collections::BTreeMap;
 
 /// What everybody's disk holds, and one node that changed.

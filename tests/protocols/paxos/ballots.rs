@@ -1,9 +1,9 @@
 //! The ballot table of Basic Paxos against what the acceptors' disks hold and what is in flight, after every event.
 
 use crate::support::scenarios::run;
-use quorarium::protocol::inspect::{BallotRow, RequestStatus};
-use quorarium::protocol::value::Value;
-use quorarium::session::scene::{BALLOTS, MessageEnd, Scene};
+use quorarium_core::session::showing::scene::{BALLOTS, MessageEnd, Scene};
+use quorarium_engine::protocol::inspect::{BallotRow, RequestStatus};
+use quorarium_engine::protocol::value::Value;
 
 fn variable(scene: &Scene, node: usize, name: &str) -> Option<String> {
     match &scene.nodes[node].variables.iter().find(|variable| variable.name == name)?.value {

@@ -1,16 +1,16 @@
 //! A node alone, of two proposers, three acceptors and a learner, and what it is handed.
 
 pub use crate::support::single_node::{NodeBuilder, SingleNode, Step};
-use quorarium::protocol::Protocol;
-use quorarium::protocol::cluster::NodeId;
-use quorarium::protocol::command::{Command, Operation};
-use quorarium::protocol::erased::Erased;
-use quorarium::protocol::outbox::Proposal;
-use quorarium::protocols::ballot::Ballot;
-use quorarium::protocols::paxos::Paxos;
-use quorarium::protocols::paxos::acceptor::Acceptor;
-use quorarium::protocols::paxos::message::{PaxosMessage, Vote};
-use quorarium::protocols::paxos::node::{PaxosTimer, Persistent};
+use quorarium_engine::protocol::Protocol;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::command::{Command, Operation};
+use quorarium_engine::protocol::erased::Erased;
+use quorarium_engine::protocol::outbox::Proposal;
+use quorarium_engine::protocols::ballot::Ballot;
+use quorarium_engine::protocols::paxos::Paxos;
+use quorarium_engine::protocols::paxos::acceptor::Acceptor;
+use quorarium_engine::protocols::paxos::message::{PaxosMessage, Vote};
+use quorarium_engine::protocols::paxos::node::{PaxosTimer, Persistent};
 
 pub fn n(round: u64, node: NodeId) -> Ballot {
     Ballot { round, node }

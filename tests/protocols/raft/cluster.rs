@@ -1,14 +1,14 @@
 //! A whole cluster, in which nothing happens that a test does not ask for.
 
-use quorarium::protocol::cluster::{ClientId, Cluster, NodeId};
-use quorarium::protocol::command::Operation;
-use quorarium::protocol::erased::AnyStable;
-use quorarium::protocol::rule::Rule;
-use quorarium::protocols::raft::Raft;
-use quorarium::protocols::raft::node::Persistent;
-use quorarium::sim::action::Action;
-use quorarium::sim::network::Endpoint;
-use quorarium::sim::world::{Setup, World};
+use quorarium_engine::protocol::cluster::{ClientId, Cluster, NodeId};
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::protocol::erased::AnyStable;
+use quorarium_engine::protocol::rule::Rule;
+use quorarium_engine::protocols::raft::Raft;
+use quorarium_engine::protocols::raft::node::Persistent;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::network::Endpoint;
+use quorarium_engine::sim::world::{Setup, World};
 
 pub struct Lab {
     pub world: World,

@@ -4,12 +4,12 @@
 //! term, so it names the index and commits nothing. It is no member itself, and so does not count.
 
 use super::harness::*;
-use quorarium::protocol::cluster::{Cluster, NodeId};
-use quorarium::protocol::membership::AdminRequest;
-use quorarium::protocol::{Given, Protocol, Stable};
-use quorarium::protocols::raft::Raft;
-use quorarium::protocols::raft::node::{Persistent, RaftTimer};
-use quorarium::protocols::raft::rules::*;
+use quorarium_engine::protocol::cluster::{Cluster, NodeId};
+use quorarium_engine::protocol::membership::AdminRequest;
+use quorarium_engine::protocol::{Given, Protocol, Stable};
+use quorarium_engine::protocols::raft::Raft;
+use quorarium_engine::protocols::raft::node::{Persistent, RaftTimer};
+use quorarium_engine::protocols::raft::rules::*;
 
 /// A disk whose log begins with these members, and has so many entries, all of term 1.
 fn disk_of(members: &str, length: u64, cluster: &Cluster) -> Persistent {

@@ -2,9 +2,9 @@
 
 use super::cluster::lab;
 use super::harness::*;
-use quorarium::protocols::raft::node::RaftTimer;
-use quorarium::protocols::raft::rules::*;
-use quorarium::sim::action::Action;
+use quorarium_engine::protocols::raft::node::RaftTimer;
+use quorarium_engine::protocols::raft::rules::*;
+use quorarium_engine::sim::action::Action;
 
 /// With parallel-disk the leader sends while its own disk still writes, and commits once a majority of others has the entry.
 #[test]

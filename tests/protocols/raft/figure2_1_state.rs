@@ -2,9 +2,9 @@
 
 use super::cluster::lab;
 use super::harness::*;
-use quorarium::protocols::raft::node::RaftTimer;
-use quorarium::protocols::raft::rules::*;
-use quorarium::sim::action::Action;
+use quorarium_engine::protocols::raft::node::RaftTimer;
+use quorarium_engine::protocols::raft::rules::*;
+use quorarium_engine::sim::action::Action;
 
 /// Persistent state is on disk before a server answers (Figure 2, State).
 #[test]

@@ -1,8 +1,8 @@
 //! Figure 2, "AppendEntries RPC": its arguments and results, and the receiver's rules 1 to 5.
 
 use super::harness::*;
-use quorarium::protocols::raft::node::RaftTimer;
-use quorarium::protocols::raft::rules::*;
+use quorarium_engine::protocols::raft::node::RaftTimer;
+use quorarium_engine::protocols::raft::rules::*;
 
 /// The leader sends its term, where the entry before the new ones is, the new entries and its commitIndex (Figure 2).
 #[test]
@@ -122,8 +122,8 @@ struct RaftMessageParts {
     commit: u64,
 }
 
-fn parts(message: &quorarium::protocols::raft::message::RaftMessage) -> RaftMessageParts {
-    use quorarium::protocols::raft::message::RaftMessage::AppendEntries;
+fn parts(message: &quorarium_engine::protocols::raft::message::RaftMessage) -> RaftMessageParts {
+    use quorarium_engine::protocols::raft::message::RaftMessage::AppendEntries;
     let AppendEntries { term, prev, entries, leader_commit, .. } = message else {
         panic!("{message:?} is no AppendEntries")
     };

@@ -1,8 +1,8 @@
 //! Figure 2, "RequestVote RPC": its arguments and results, and the receiver's rules 1 and 2.
 
 use super::harness::*;
-use quorarium::protocols::raft::node::RaftTimer;
-use quorarium::protocols::raft::rules::*;
+use quorarium_engine::protocols::raft::node::RaftTimer;
+use quorarium_engine::protocols::raft::rules::*;
 
 /// The candidate sends its term and the index and term of its last entry (Figure 2).
 #[test]

@@ -2,9 +2,9 @@
 
 use super::cluster::lab;
 use super::harness::*;
-use quorarium::protocol::time::Micros;
-use quorarium::protocols::raft::node::RaftTimer;
-use quorarium::protocols::raft::rules::*;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocols::raft::node::RaftTimer;
+use quorarium_engine::protocols::raft::rules::*;
 
 /// All servers: while commitIndex is ahead of lastApplied, apply the next entry, in order and once (§5.3).
 #[test]
@@ -125,8 +125,8 @@ fn leaders_do_not_wait_for_an_election() {
 fn followers_of_a_speaking_leader_stay_followers() {
     let mut lab = lab(3, vec![], &[]);
     lab.times_out(A);
-    lab.act(quorarium::sim::action::Action::TimersManual(false));
-    lab.act(quorarium::sim::action::Action::NetworkManual(false));
+    lab.act(quorarium_engine::sim::action::Action::TimersManual(false));
+    lab.act(quorarium_engine::sim::action::Action::NetworkManual(false));
     while lab.world.now() < Micros::from_millis(5_000) {
         lab.world.advance(false);
     }

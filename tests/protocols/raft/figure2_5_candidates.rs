@@ -2,8 +2,8 @@
 
 use super::cluster::lab;
 use super::harness::*;
-use quorarium::protocols::raft::node::RaftTimer;
-use quorarium::protocols::raft::rules::*;
+use quorarium_engine::protocols::raft::node::RaftTimer;
+use quorarium_engine::protocols::raft::rules::*;
 
 /// On becoming a candidate: currentTerm grows by one (§5.2).
 #[test]
@@ -87,7 +87,7 @@ fn a_majority_is_more_than_half() {
             let mut heard = 0;
             while server.role() != "leader" {
                 heard += 1;
-                server.hears(quorarium::protocol::cluster::NodeId(heard), vote(1, true));
+                server.hears(quorarium_engine::protocol::cluster::NodeId(heard), vote(1, true));
             }
             heard
         };

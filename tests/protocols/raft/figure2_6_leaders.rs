@@ -2,9 +2,9 @@
 
 use super::cluster::lab;
 use super::harness::*;
-use quorarium::protocol::time::Micros;
-use quorarium::protocols::raft::node::RaftTimer;
-use quorarium::protocols::raft::rules::*;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocols::raft::node::RaftTimer;
+use quorarium_engine::protocols::raft::rules::*;
 
 /// On election: AppendEntries to each server, empty unless the leader has something new (§5.2).
 #[test]
@@ -87,8 +87,10 @@ fn a_leader_sends_entries_from_next_index() {
     let step = server.hears(B, conflicts(2, 2, (0, 0)));
     assert_eq!(server.see("nextIndex"), "{B:1 C:3}");
     let sent = match step.only_to(B) {
-        quorarium::protocols::raft::message::RaftMessage::AppendEntries {
-            prev, entries, ..
+        quorarium_engine::protocols::raft::message::RaftMessage::AppendEntries {
+            prev,
+            entries,
+            ..
         } => (prev.index, entries.iter().map(|entry| entry.term).collect::<Vec<_>>()),
         other => panic!("{other:?}"),
     };

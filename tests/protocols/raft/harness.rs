@@ -1,15 +1,15 @@
 //! A Raft server alone, and the messages that it is handed.
 
 pub use crate::support::single_node::{NodeBuilder, SingleNode, Step};
-use quorarium::protocol::cluster::{ClientId, Cluster, NodeId};
-use quorarium::protocol::command::{Command, Operation};
-use quorarium::protocol::digest::Extension;
-use quorarium::protocol::membership::Configuration;
-use quorarium::protocol::outbox::Request;
-use quorarium::protocols::raft::Raft;
-use quorarium::protocols::raft::log::{Entry, Position};
-use quorarium::protocols::raft::message::{Outcome, RaftMessage};
-use quorarium::protocols::raft::node::{Persistent, RaftTimer};
+use quorarium_engine::protocol::cluster::{ClientId, Cluster, NodeId};
+use quorarium_engine::protocol::command::{Command, Operation};
+use quorarium_engine::protocol::digest::Extension;
+use quorarium_engine::protocol::membership::Configuration;
+use quorarium_engine::protocol::outbox::Request;
+use quorarium_engine::protocols::raft::Raft;
+use quorarium_engine::protocols::raft::log::{Entry, Position};
+use quorarium_engine::protocols::raft::message::{Outcome, RaftMessage};
+use quorarium_engine::protocols::raft::node::{Persistent, RaftTimer};
 
 pub const A: NodeId = NodeId(0);
 pub const B: NodeId = NodeId(1);

@@ -1,11 +1,11 @@
 //! Where an invariant looks: what a run seldom shows.
 
 use super::harness::*;
-use quorarium::protocol::Protocol;
-use quorarium::protocol::cluster::{Cluster, NodeId};
-use quorarium::protocol::invariant::Witness;
-use quorarium::protocols::raft::Raft;
-use quorarium::protocols::raft::node::Persistent;
+use quorarium_engine::protocol::Protocol;
+use quorarium_engine::protocol::cluster::{Cluster, NodeId};
+use quorarium_engine::protocol::invariant::Witness;
+use quorarium_engine::protocols::raft::Raft;
+use quorarium_engine::protocols::raft::node::Persistent;
 
 /// One server, seen alone.
 struct SingleNode {

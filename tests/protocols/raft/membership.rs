@@ -2,9 +2,9 @@
 
 use super::configurations::{asks, everybody_answers, held, leader, members};
 use super::harness::*;
-use quorarium::protocol::cluster::{NodeId, NodeSet};
-use quorarium::protocol::membership::{AdminRequest, JoinAs};
-use quorarium::protocols::raft::rules::*;
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::membership::{AdminRequest, JoinAs};
+use quorarium_engine::protocols::raft::rules::*;
 
 const F: NodeId = NodeId(5);
 

@@ -8,8 +8,8 @@
 //!   term 2, so one leader made both, and a leader overwrites nothing. The same from a leader of term 3 stands in.
 
 use super::harness::*;
-use quorarium::protocol::cluster::NodeId;
-use quorarium::protocols::raft::rules::*;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocols::raft::rules::*;
 
 /// RF2, who has voted for whom (TestFollowerVote): B asks or C, in the term of the vote.
 #[test]

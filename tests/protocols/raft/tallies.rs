@@ -3,15 +3,16 @@
 use crate::support::dice::Dice;
 use crate::support::scenarios::{open_inline, try_open};
 use crate::support::sweep;
-use quorarium::protocol::cluster::{NodeId, NodeSet};
-use quorarium::protocol::headline::{Count, in_words};
-use quorarium::protocol::waiting::Focus;
-use quorarium::render::emphasis::Emphasis;
-use quorarium::scenario::parse::parse;
-use quorarium::scenario::subject::Subject;
-use quorarium::session::why_not::{self, WhyNot};
-use quorarium::session::{Session, setup};
-use quorarium::sim::world::World;
+use quorarium_core::render::marks::emphasis::Emphasis;
+use quorarium_core::scenario::parse::parse;
+use quorarium_core::scenario::subject::Subject;
+use quorarium_core::session::Session;
+use quorarium_core::session::explaining::why_not::{self, WhyNot};
+use quorarium_core::session::opening::setup;
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::headline::{Count, in_words};
+use quorarium_engine::protocol::waiting::Focus;
+use quorarium_engine::sim::world::World;
 
 /// The nodes that a variable lists.
 fn listed(world: &World, node: NodeId, name: &str) -> NodeSet {

@@ -1,8 +1,8 @@
 //! What the citations say: actor, verb, object; then the numbers compared; and what is so, also with a rule off.
 
 use super::harness::*;
-use quorarium::protocols::raft::node::RaftTimer;
-use quorarium::protocols::raft::rules::*;
+use quorarium_engine::protocols::raft::node::RaftTimer;
+use quorarium_engine::protocols::raft::rules::*;
 
 #[test]
 fn a_vote_says_the_logs_compared() {

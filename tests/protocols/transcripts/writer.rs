@@ -1,12 +1,12 @@
 //! Writes the transcript of a scenario while it is played.
 
 use super::{LONG, WORDS};
-use quorarium::catalog::find_protocol;
-use quorarium::protocol::digest::Digest;
-use quorarium::scenario::statement::Statement;
-use quorarium::session::scene::{self, MessageEnd, MessageScene, NodeScene, Scene};
-use quorarium::session::{self, Session};
-use quorarium::sim::trace::TraceLine;
+use quorarium_core::catalog::find_protocol;
+use quorarium_core::scenario::statement::Statement;
+use quorarium_core::session::showing::scene::{self, MessageEnd, MessageScene, NodeScene, Scene};
+use quorarium_core::session::{self, Session};
+use quorarium_engine::protocol::digest::Digest;
+use quorarium_engine::sim::trace::TraceLine;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::path::Path;
@@ -70,7 +70,7 @@ impl Writer {
 
 /// Writes one step in the full form.
 fn tell(session: &Session, line: &TraceLine, change: &Change, text: &mut String) {
-    let step = session::json::step(session, line);
+    let step = session::reporting::json::step(session, line);
     assert_eq!(step.step, change.step);
     write!(text, "{} {} {}", step.step, line.event.time, step.event).unwrap();
     match (step.from, step.to) {

@@ -4,11 +4,11 @@ use super::ends;
 use crate::support::dice::Dice;
 use crate::support::scenarios::{open_inline, try_open};
 use crate::support::sweep;
-use quorarium::protocol::time::Micros;
-use quorarium::scenario::parse::parse_statement;
-use quorarium::scenario::statement::Statement;
-use quorarium::session::Session;
-use quorarium::session::why_not::{Outlook, Subject, Wait};
+use quorarium_core::scenario::parse::parse_statement;
+use quorarium_core::scenario::statement::Statement;
+use quorarium_core::session::Session;
+use quorarium_core::session::explaining::why_not::{Outlook, Subject, Wait};
+use quorarium_engine::protocol::time::Micros;
 
 const NODES: [&str; 5] = ["A", "B", "C", "D", "E"];
 

@@ -2,8 +2,8 @@
 
 use super::{ends, fates};
 use crate::support::scenarios::open_inline;
-use quorarium::protocol::cluster::ClientId;
-use quorarium::session::why_not::{Outlook, Remedy, StallWatch, Subject, WhyNot};
+use quorarium_core::session::explaining::why_not::{Outlook, Remedy, StallWatch, Subject, WhyNot};
+use quorarium_engine::protocol::cluster::ClientId;
 
 const DUEL: &str = "cluster paxos proposers=2 acceptors=3 learners=1; set latency 1ms; set retry 2.5ms; \
     set backoff off; propose P1 X; run 1ms; propose P2 Y; run 40ms";

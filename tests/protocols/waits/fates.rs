@@ -1,11 +1,11 @@
 //! Checks a roll call against the world, the tally and the steps that it cites.
 
-use quorarium::protocol::cluster::NodeId;
-use quorarium::session::Session;
-use quorarium::session::why_not::{Fate, RollCall, Row};
-use quorarium::sim::event::{Event, EventKind};
-use quorarium::sim::network::{Endpoint, Packet};
-use quorarium::sim::world::World;
+use quorarium_core::session::Session;
+use quorarium_core::session::explaining::why_not::{Fate, RollCall, Row};
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::sim::event::{Event, EventKind};
+use quorarium_engine::sim::network::{Endpoint, Packet};
+use quorarium_engine::sim::world::World;
 
 pub fn check(session: &Session, roll_call: &RollCall) -> Result<(), String> {
     let RollCall { step, count, rows, .. } = roll_call;

@@ -2,18 +2,20 @@
 
 use super::{ends, fates};
 use crate::support::sweep;
-use quorarium::catalog;
-use quorarium::protocol::cluster::{NodeId, NodeSet};
-use quorarium::protocol::erased::AnyProtocol;
-use quorarium::protocol::headline::CountKind;
-use quorarium::protocol::waiting::Focus;
-use quorarium::scenario::statement::Statement;
-use quorarium::session::Session;
-use quorarium::session::why_not::{Fate, Mark, Outlook, Row, Subject, Wait, WhyNot};
-use quorarium::sim::action::Action;
-use quorarium::sim::event::EventKind;
-use quorarium::sim::swarm::{self, SwarmOptions};
-use quorarium::sim::world::{Setup, World};
+use quorarium_core::catalog;
+use quorarium_core::scenario::statement::Statement;
+use quorarium_core::session::Session;
+use quorarium_core::session::explaining::why_not::{
+    Fate, Mark, Outlook, Row, Subject, Wait, WhyNot,
+};
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::protocol::headline::CountKind;
+use quorarium_engine::protocol::waiting::Focus;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::event::EventKind;
+use quorarium_engine::sim::swarm::{self, SwarmOptions};
+use quorarium_engine::sim::world::{Setup, World};
 
 /// The number of events during which a random run has faults.
 const EVENTS: u64 = 300;

@@ -2,9 +2,9 @@
 
 use super::{ends, fates};
 use crate::support::scenarios::open_inline;
-use quorarium::protocol::cluster::ClientId;
-use quorarium::session::Session;
-use quorarium::session::why_not::{Outlook, StallWatch, Subject, Wait, WhyNot};
+use quorarium_core::session::Session;
+use quorarium_core::session::explaining::why_not::{Outlook, StallWatch, Subject, Wait, WhyNot};
+use quorarium_engine::protocol::cluster::ClientId;
 
 const RAFT: &str = "cluster raft 5; timeout B; run 20ms";
 

@@ -1,13 +1,13 @@
 //! A ZAB server alone, of three, and what it is handed.
 
 pub use crate::support::single_node::NodeBuilder;
-use quorarium::protocol::cluster::{Cluster, NodeId};
-use quorarium::protocol::command::{Command, Operation};
-use quorarium::protocols::zab::Zab;
-use quorarium::protocols::zab::history::{History, Transaction, Zxid};
-use quorarium::protocols::zab::message::{Mode, ZabMessage};
-use quorarium::protocols::zab::node::Persistent;
-use quorarium::protocols::zab::vote::{Notification, ServerState, Vote};
+use quorarium_engine::protocol::cluster::{Cluster, NodeId};
+use quorarium_engine::protocol::command::{Command, Operation};
+use quorarium_engine::protocols::zab::Zab;
+use quorarium_engine::protocols::zab::history::{History, Transaction, Zxid};
+use quorarium_engine::protocols::zab::message::{Mode, ZabMessage};
+use quorarium_engine::protocols::zab::node::Persistent;
+use quorarium_engine::protocols::zab::vote::{Notification, ServerState, Vote};
 
 pub const A: NodeId = NodeId(0);
 pub const B: NodeId = NodeId(1);

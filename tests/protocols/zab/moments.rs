@@ -1,10 +1,11 @@
 //! The key moments of ZAB and ZooKeeper, their tallies, and the picture of an election.
 
 use crate::support::scenarios::open_inline;
-use quorarium::render::layout::Beside;
-use quorarium::render::stage::{self, Seen, StageParams};
-use quorarium::render::{Form, Frame, Shape};
-use quorarium::session::Session;
+use quorarium_core::render::layouts::stage;
+use quorarium_core::render::parts::layout::Beside;
+use quorarium_core::render::parts::viewpoint::{Seen, StageParams};
+use quorarium_core::render::{Form, Frame, Shape};
+use quorarium_core::session::Session;
 
 const LAPTOP: Frame = Frame { width: 1_366, height: 438 };
 const PHONE: Frame = Frame { width: 390, height: 596 };

@@ -1,7 +1,7 @@
 //! The harness and the limits around a learner's JavaScript. The tables in `tests/data/custom/` hold code with its expected fault.
 
-use quorarium::custom::quickjs::compile;
-use quorarium::protocol::code::Fault;
+use quorarium_core::custom::quickjs::compile;
+use quorarium_engine::protocol::code::Fault;
 use serde_json::{Value, json};
 
 const DECLARE: &str = r#"{"input":{"kind":"declare"}}"#;

@@ -1,15 +1,15 @@
 //! Recordings: making one, reading it in the lab, and what happens to one that was changed or damaged.
 
-use quorarium::custom::{NodeCode, quickjs, skeleton};
-use quorarium::exercise::script::play;
-use quorarium::link::Link;
-use quorarium::protocol::code::{Code, Fault};
-use quorarium::session::open::open_scenario;
-use quorarium::session::recording::record;
-use quorarium::session::runner::run_scenario;
 use quorarium::web::action::UiAction;
 use quorarium::web::lab::state::sharing::ScenarioText;
 use quorarium::web::lab::state::{LabState, open_session};
+use quorarium_core::custom::{NodeCode, quickjs, skeleton};
+use quorarium_core::exercise::script::play;
+use quorarium_core::link::Link;
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::session::opening::recording::record;
+use quorarium_core::session::reporting::runner::run_scenario;
+use quorarium_engine::protocol::code::{Code, Fault};
 use std::rc::Rc;
 
 const RAFT: &str = include_str!("../../../content/exercises/raft.js");
@@ -43,7 +43,7 @@ fn a_recording_shows_every_step_as_the_code_does() {
         assert!(replayed.scene() == live.scene(), "step {step}");
         assert_eq!(replayed.telling_flights(), live.telling_flights());
     }
-    let told = |session: &quorarium::session::Session| -> Vec<String> {
+    let told = |session: &quorarium_core::session::Session| -> Vec<String> {
         session.tell(1, last).iter().map(|line| line.text()).collect()
     };
     assert_eq!(told(&replayed), told(&live));

@@ -1,16 +1,16 @@
 //! Scenarios with a `code` section: how they are read, run, edited and exported, and `tell`.
 
 use crate::support::scenarios::open;
-use quorarium::catalog::{entries, find_protocol};
-use quorarium::compare::Comparison;
-use quorarium::custom::NodeCode;
-use quorarium::experiment::Experiment;
-use quorarium::link::Link;
-use quorarium::scenario::parse::{parse, parse_statement};
-use quorarium::session::Session;
-use quorarium::session::runner::run_scenario;
 use quorarium::web::lab::state::sharing::{LabTask, ScenarioText};
 use quorarium::web::lab::state::{LabState, open_session};
+use quorarium_core::catalog::{entries, find_protocol};
+use quorarium_core::compare::Comparison;
+use quorarium_core::custom::NodeCode;
+use quorarium_core::experiment::Experiment;
+use quorarium_core::link::Link;
+use quorarium_core::scenario::parse::{parse, parse_statement};
+use quorarium_core::session::Session;
+use quorarium_core::session::reporting::runner::run_scenario;
 
 const RAFT: &str = include_str!("../../../content/exercises/raft.js");
 
@@ -168,7 +168,7 @@ fn seeking_and_branching_give_the_states_that_playing_gives() {
 #[test]
 fn the_protocols_are_found_by_name_but_not_listed() {
     for name in ["custom-raft", "custom"] {
-        let profile = quorarium::custom::undeclared(name).unwrap().profile();
+        let profile = quorarium_core::custom::undeclared(name).unwrap().profile();
         assert_eq!(find_protocol(name).unwrap().title, profile.title);
         assert!(entries().all(|entry| entry.name != name));
     }

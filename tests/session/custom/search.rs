@@ -1,15 +1,15 @@
 //! The random search in a learner's code: it finds bugs, leaves correct code alone, and reports runs that replay.
 
 use crate::session::bugs::{LIVENESS, bugs};
-use quorarium::custom::{self, NodeCode};
-use quorarium::exercise::failed::Failed;
-use quorarium::exercise::search::FaultKind::{self, *};
-use quorarium::exercise::search::{Search, SearchPlan};
-use quorarium::protocol::code::{Code, Fault};
-use quorarium::scenario::diagnostic::ErrorKind;
-use quorarium::scenario::parse::parse;
-use quorarium::session::Session;
-use quorarium::session::setup::after_setup;
+use quorarium_core::custom::{self, NodeCode};
+use quorarium_core::exercise::failed::Failed;
+use quorarium_core::exercise::search::FaultKind::{self, *};
+use quorarium_core::exercise::search::{Search, SearchPlan};
+use quorarium_core::scenario::diagnostic::ErrorKind;
+use quorarium_core::scenario::parse::parse;
+use quorarium_core::session::Session;
+use quorarium_core::session::opening::setup::after_setup;
+use quorarium_engine::protocol::code::{Code, Fault};
 use std::cell::Cell;
 use std::rc::Rc;
 

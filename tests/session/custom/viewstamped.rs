@@ -1,12 +1,12 @@
 //! Viewstamped Replication, the example of a protocol other than Raft: how it is tested, described and drawn.
 
-use quorarium::custom::NodeCode;
-use quorarium::exercise::report::Report;
-use quorarium::exercise::script::play;
-use quorarium::exercise::suites::Suites;
-use quorarium::exercise::tester::Tester;
-use quorarium::render::still::text;
-use quorarium::session::Session;
+use quorarium_core::custom::NodeCode;
+use quorarium_core::exercise::report::Report;
+use quorarium_core::exercise::script::play;
+use quorarium_core::exercise::suites::Suites;
+use quorarium_core::exercise::tester::Tester;
+use quorarium_core::render::stills::still::text;
+use quorarium_core::session::Session;
 
 const EXAMPLE: &str = include_str!("../../../content/exercises/viewstamped.js");
 

@@ -1,9 +1,9 @@
 //! Editing one stop leaves the pictures of the others as they were.
 
 use crate::support::scenarios::open;
-use quorarium::presets::LECTURES;
-use quorarium::session::bookmark::Bookmark;
-use quorarium::session::script::Script;
+use quorarium_core::presets::LECTURES;
+use quorarium_core::session::editing::script::Script;
+use quorarium_core::session::past::bookmark::Bookmark;
 
 /// Each caption of a story, with its subject and its picture.
 fn looks(text: &str) -> Vec<String> {

@@ -1,8 +1,8 @@
 //! The adversary keeps Paxos undecided without losing or withholding anything, and chance does not.
 
-use quorarium::find::undecided::{Hand, Undecided};
-use quorarium::session::runner::run_scenario;
-use quorarium::sim::adversary::{by_chance, chosen};
+use quorarium_core::find::undecided::{Hand, Undecided};
+use quorarium_core::session::reporting::runner::run_scenario;
+use quorarium_engine::sim::adversary::{by_chance, chosen};
 
 fn ballots(count: u64) -> Undecided {
     let mut run = Undecided::new().unwrap();

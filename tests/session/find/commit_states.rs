@@ -2,12 +2,12 @@
 
 use super::finish;
 use crate::support::sweep;
-use quorarium::protocol::value::Value;
-use quorarium::protocols::theory;
-use quorarium::session::open::open_scenario;
-use quorarium::sim::explore::{Bounds, End, Question, Search, Watch};
-use quorarium::sim::swarm::Failure;
-use quorarium::sim::world::World;
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::protocols::theory;
+use quorarium_engine::sim::explore::{Bounds, End, Question, Search, Watch};
+use quorarium_engine::sim::swarm::Failure;
+use quorarium_engine::sim::world::World;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;

@@ -1,13 +1,13 @@
 //! The search breadth first: golden counts, its two models against each other, and the shortest ways.
 
 use super::finish;
-use quorarium::protocols::theory;
-use quorarium::session::open::open_scenario;
-use quorarium::session::runner::run_scenario;
-use quorarium::session::swarm_export;
-use quorarium::sim::explore::{Bounds, End, Limits, Question, Search, Threads};
-use quorarium::sim::swarm::Failure;
-use quorarium::sim::world::World;
+use quorarium_core::session::exporting::swarm_export;
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::session::reporting::runner::run_scenario;
+use quorarium_engine::protocols::theory;
+use quorarium_engine::sim::explore::{Bounds, End, Limits, Question, Search, Threads};
+use quorarium_engine::sim::swarm::Failure;
+use quorarium_engine::sim::world::World;
 
 /// Timeouts, requests, heartbeats and crashes.
 type Most = [u8; 4];

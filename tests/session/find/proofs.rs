@@ -5,14 +5,14 @@ mod states;
 
 use crate::support::exams::{FIGURE_7, FIGURE_7_LOGS, FIVE_SERVERS, FOUR_ACCEPTORS};
 use crate::support::scenarios::open;
-use quorarium::protocol::cluster::NodeSet;
-use quorarium::protocols::{PROTOCOLS, theorems};
-use quorarium::session::Session;
-use quorarium::session::open::open_scenario;
 use quorarium_core::ask::plan::Plan;
 use quorarium_core::ask::proof::{self, Proof};
 use quorarium_core::ask::question::Question;
 use quorarium_core::ask::topics::Topics;
+use quorarium_core::session::Session;
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_engine::protocol::cluster::NodeSet;
+use quorarium_engine::protocols::{PROTOCOLS, theorems};
 
 const QUIZ: &str = include_str!("../../../content/scenarios/raft/quiz-safe-to-apply.scenario");
 const LECTURE: &str = "cluster raft 3\ngiven A log=[5 6 7]\ngiven B log=[5 8]\ngiven C log=[5 8]\n";

@@ -3,19 +3,19 @@
 use crate::support::dice::Dice;
 use crate::support::scenarios::try_open;
 use crate::support::sweep;
-use quorarium::catalog;
-use quorarium::find::Case;
-use quorarium::find::reach::{
+use quorarium_core::catalog;
+use quorarium_core::find::Case;
+use quorarium_core::find::reach::{
     Answer, Bounds, Ending, Query, Reach, Report, Schedule, search_lines,
 };
-use quorarium::find::search::CounterexampleSearch;
-use quorarium::protocol::cluster::NodeId;
-use quorarium::protocol::value::Value;
-use quorarium::protocols::theory;
-use quorarium::scenario::parse::parse_statement;
-use quorarium::session::Session;
-use quorarium::sim::explore::{self, End, Limits, Question, Search};
-use quorarium::sim::swarm::Failure;
+use quorarium_core::find::search::CounterexampleSearch;
+use quorarium_core::scenario::parse::parse_statement;
+use quorarium_core::session::Session;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::protocols::theory;
+use quorarium_engine::sim::explore::{self, End, Limits, Question, Search};
+use quorarium_engine::sim::swarm::Failure;
 
 /// The maximum length of a schedule. The plain searches mostly reach their limits on states before that.
 const STEPS: usize = 12;

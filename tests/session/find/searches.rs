@@ -1,11 +1,11 @@
 //! The cases, and the searches for their counterexamples.
 
-use quorarium::catalog::{self, find_protocol};
-use quorarium::find::counterexample::Counterexample;
-use quorarium::find::search::{CounterexampleSearch, Progress, milestones};
-use quorarium::find::{Case, Credit, describe_violation};
-use quorarium::protocol::rule::Switch;
-use quorarium::session::open::open_scenario;
+use quorarium_core::catalog::{self, find_protocol};
+use quorarium_core::find::counterexample::Counterexample;
+use quorarium_core::find::search::{CounterexampleSearch, Progress, milestones};
+use quorarium_core::find::{Case, Credit, describe_violation};
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_engine::protocol::rule::Switch;
 use std::fs;
 
 fn cases() -> Vec<Case> {

@@ -1,11 +1,11 @@
 //! The exported pictures of counterexamples.
 
 use crate::support::standalone::assert_standalone;
-use quorarium::catalog::entries;
-use quorarium::find::Case;
-use quorarium::find::counterexample::Counterexample;
-use quorarium::find::still::counterexample;
-use quorarium::render::stylesheet::{Theme, stylesheet};
+use quorarium_core::catalog::entries;
+use quorarium_core::find::Case;
+use quorarium_core::find::counterexample::Counterexample;
+use quorarium_core::find::still::counterexample;
+use quorarium_core::render::markup::stylesheet::{Theme, stylesheet};
 
 #[test]
 #[ignore = "a sweep: cargo xtask sweep"]

@@ -1,7 +1,7 @@
 //! Spellings from courses and papers, each of which does the same as ours.
 
 use crate::support::scenarios::run_inline;
-use quorarium::session::runner::run_scenario;
+use quorarium_core::session::reporting::runner::run_scenario;
 
 #[test]
 fn a_courses_spelling_leads_to_the_same_run() {

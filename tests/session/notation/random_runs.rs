@@ -1,7 +1,7 @@
 //! Random runs from the state that a session is in.
 
-use quorarium::scenario::parse::parse_statement;
-use quorarium::session::Session;
+use quorarium_core::scenario::parse::parse_statement;
+use quorarium_core::session::Session;
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
 

@@ -4,10 +4,10 @@
 use super::random_runs::{disturb, violation};
 use crate::support::scenarios::open;
 use crate::support::sweep;
-use quorarium::ask::start::Start;
-use quorarium::protocol::value::Value;
-use quorarium::session::Session;
-use quorarium::session::open::open_scenario;
+use quorarium_core::ask::start::Start;
+use quorarium_core::session::Session;
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_engine::protocol::value::Value;
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
 

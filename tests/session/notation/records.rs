@@ -2,7 +2,7 @@
 
 use super::{assert_verdict, attempt, open_if_possible, scenario};
 use crate::support::scenarios::open;
-use quorarium::session::Session;
+use quorarium_core::session::Session;
 use rand::SeedableRng;
 use rand::seq::IndexedRandom;
 use rand_chacha::ChaCha8Rng;

@@ -3,9 +3,9 @@
 use super::{assert_verdict, attempt, open_if_possible, scenario};
 use crate::support::scenarios::open;
 use crate::support::sweep;
-use quorarium::session::Session;
-use quorarium::session::client_history::ClientHistory;
-use quorarium::sim::linearize::{Finding, Verdict};
+use quorarium_core::session::Session;
+use quorarium_core::session::past::client_history::ClientHistory;
+use quorarium_engine::sim::linearize::{Finding, Verdict};
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
 

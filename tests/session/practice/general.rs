@@ -1,9 +1,9 @@
 //! The general families, solved again from the definitions of a majority and of linearizability.
 
 use super::{Examiner, answer, examine, numbers};
-use quorarium::practice::problem::{Figure, Operation, Part, Problem};
-use quorarium::protocol::command::{Operation as Command, Reply};
-use quorarium::session::Session;
+use quorarium_core::practice::problem::{Figure, Operation, Part, Problem};
+use quorarium_core::session::Session;
+use quorarium_engine::protocol::command::{Operation as Command, Reply};
 
 examine!(
     partition,

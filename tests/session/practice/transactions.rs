@@ -1,10 +1,10 @@
 //! Recovery in two-phase commit, solved again from the rules in chapter 7 of Bernstein, Hadzilacos and Goodman.
 
 use super::{Examiner, answer, examine, numbers};
-use quorarium::practice::find_family;
-use quorarium::practice::problem::{Figure, Part, Problem};
-use quorarium::practice::worksheet::topics;
-use quorarium::session::Session;
+use quorarium_core::practice::find_family;
+use quorarium_core::practice::problem::{Figure, Part, Problem};
+use quorarium_core::practice::worksheet::topics;
+use quorarium_core::session::Session;
 use std::collections::BTreeSet;
 
 examine!(

@@ -1,8 +1,8 @@
 //! The ZAB families, solved again from the behavior of ZooKeeper's `FastLeaderElection` and `LearnerHandler`.
 
 use super::{Examiner, answer, examine, numbers};
-use quorarium::practice::problem::{Figure, LogRow, Part, Problem};
-use quorarium::session::Session;
+use quorarium_core::practice::problem::{Figure, LogRow, Part, Problem};
+use quorarium_core::session::Session;
 
 fn rows(problem: &Problem) -> &[LogRow] {
     let Figure::Logs { rows, .. } = &problem.figure else { panic!("{problem:#?}") };

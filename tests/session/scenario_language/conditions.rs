@@ -1,9 +1,9 @@
 //! Conditions are evaluated against a made-up cluster, and a condition that fails or makes no sense says why.
 
-use quorarium::protocol::time::Micros;
-use quorarium::protocol::value::Value;
-use quorarium::scenario::condition::Condition;
-use quorarium::scenario::evaluate::Facts;
+use quorarium_core::scenario::condition::Condition;
+use quorarium_core::scenario::evaluate::Facts;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::value::Value;
 
 /// Raft with A leading, B up and behind, C crashed; P, which is no Raft node, has a phase and little else.
 pub struct Fake;

@@ -4,8 +4,8 @@ use super::conditions::{Fake, Nobody, ask};
 use super::statements::STATEMENTS;
 use crate::support::dice::Dice;
 use crate::support::sweep;
-use quorarium::scenario::parse::parse;
-use quorarium::scenario::statement::Statement;
+use quorarium_core::scenario::parse::parse;
+use quorarium_core::scenario::statement::Statement;
 
 /// Letters that mean something somewhere.
 const LETTERS: &[char] = &[

@@ -5,16 +5,17 @@ use proptest::collection::vec;
 use proptest::option::of;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
-use quorarium::catalog::words;
-use quorarium::protocol::command::Operation;
-use quorarium::protocol::time::Micros;
-use quorarium::protocol::value::COUNTER_MAX;
-use quorarium::scenario::command::CommandText;
-use quorarium::scenario::condition::{Condition, Expr, Literal, Operator, Path, PathSegment};
-use quorarium::scenario::parse::parse;
-use quorarium::scenario::phrase::*;
-use quorarium::scenario::statement::{AnnotationKind, Line, Scenario, Statement};
-use quorarium::scenario::word::{Mode, Switch, Word, check_name};
+use quorarium_core::catalog::words;
+use quorarium_core::scenario::command::CommandText;
+use quorarium_core::scenario::condition::{Condition, Expr, Literal, Operator, Path, PathSegment};
+use quorarium_core::scenario::parse::parse;
+use quorarium_core::scenario::phrase::*;
+use quorarium_core::scenario::statement::{Line, Scenario, Statement};
+use quorarium_core::scenario::word::{Mode, Switch, Word, check_name};
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::value::COUNTER_MAX;
+use quorarium_engine::sim::history::AnnotationKind;
 
 fn name() -> impl Strategy<Value = Word> {
     "[A-Z][A-Za-z0-9]{0,3}"
@@ -186,7 +187,7 @@ fn runners() -> impl Strategy<Value = Vec<Statement>> {
     let column = (cluster(), options)
         .prop_map(|(cluster, options)| Statement::Compare(ColumnSpec { cluster, options }));
     let watch = of(command().prop_map(Statement::Watch));
-    let answer = of(proptest::sample::select(quorarium::scenario::phrase::Answer::ALL)
+    let answer = of(proptest::sample::select(quorarium_core::scenario::phrase::Answer::ALL)
         .prop_map(Statement::Answer));
     let comparison = (watch, answer, vec(column, 0..4)).prop_map(|(watch, answer, columns)| {
         watch.into_iter().chain(answer).chain(columns).collect()

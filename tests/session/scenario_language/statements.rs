@@ -1,9 +1,9 @@
 //! Every statement is parsed and printed, and every bad line gets an error that says what is wrong and where.
 
-use quorarium::scenario::parse::{parse, parse_statement};
-use quorarium::scenario::phrase::GivenValue;
-use quorarium::scenario::statement::Statement;
-use quorarium::scenario::word::Word;
+use quorarium_core::scenario::parse::{parse, parse_statement};
+use quorarium_core::scenario::phrase::GivenValue;
+use quorarium_core::scenario::statement::Statement;
+use quorarium_core::scenario::word::Word;
 
 /// Every form of every statement, in canonical text.
 pub const STATEMENTS: &[&str] = &[

@@ -2,9 +2,9 @@
 
 use super::all_end_with;
 use crate::support::files::files_below;
-use quorarium::scenario::parse::parse;
-use quorarium::session::open::open_scenario;
-use quorarium::session::runner::run_scenario;
+use quorarium_core::scenario::parse::parse;
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::session::reporting::runner::run_scenario;
 use std::fs;
 
 fn lines(text: &str) -> String {

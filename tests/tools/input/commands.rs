@@ -1,9 +1,9 @@
 //! Every command that an earlier release accepted is still sent as it was, with a warning if it is ambiguous.
 
 use crate::support::sweep;
-use quorarium::api;
-use quorarium::protocol::command::Operation;
-use quorarium::session::open::open_scenario;
+use quorarium_core::api;
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_engine::protocol::command::Operation;
 
 const ELECTED: &str = "cluster raft 3\ntimeout A\nsettle\n";
 

@@ -2,12 +2,12 @@
 
 use super::{CASES, all_end_with};
 use crate::support::program::{file, quorarium};
-use quorarium::api;
-use quorarium::compare::Comparison;
-use quorarium::lesson::compile;
-use quorarium::presets::PRESETS;
-use quorarium::protocol::value::Value;
-use quorarium::session::open::open_scenario;
+use quorarium_core::api;
+use quorarium_core::compare::Comparison;
+use quorarium_core::lesson::compile;
+use quorarium_core::presets::PRESETS;
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_engine::protocol::value::Value;
 use std::collections::BTreeSet;
 use std::fs;
 

@@ -2,7 +2,7 @@
 
 use super::CASES;
 use crate::support::program::{file, folder, quorarium, written};
-use quorarium::lesson::course::Outline;
+use quorarium_core::lesson::course::Outline;
 use std::fs;
 use std::io::{Cursor, Write};
 use zip::ZipWriter;

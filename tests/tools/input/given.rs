@@ -2,9 +2,9 @@
 
 use super::all_end_with;
 use crate::support::sweep;
-use quorarium::scenario::parse::parse_statement;
-use quorarium::session::Session;
-use quorarium::session::open::{open_scenario, open_shared};
+use quorarium_core::scenario::parse::parse_statement;
+use quorarium_core::session::Session;
+use quorarium_core::session::opening::open::{open_scenario, open_shared};
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
 

@@ -1,7 +1,7 @@
 //! A value means the same in `change` as it does in `given` and in conditions.
 
 use super::{error_of, warnings_of};
-use quorarium::session::runner::end_of_scenario;
+use quorarium_core::session::reporting::runner::end_of_scenario;
 
 const PROMISE: &str = "cluster paxos proposers=2 acceptors=3 learners=1\nnetwork manual\n\
     timers manual\nbyzantine A1 A2\npropose P2 coffee n=5\ndeliver P2->* Prepare all\nchange A1->P2";

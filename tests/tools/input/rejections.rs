@@ -1,7 +1,7 @@
 //! An error names the earlier requests that were rejected.
 
 use super::all_end_with;
-use quorarium::session::runner::run_scenario;
+use quorarium_core::session::reporting::runner::run_scenario;
 
 const RAFT: &str = "cluster raft 3\ntimeout A\nsettle\n";
 const EARLY_MEMBER: &str =

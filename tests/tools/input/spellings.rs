@@ -2,8 +2,8 @@
 
 use crate::support::files::files_below;
 use crate::support::sweep;
-use quorarium::scenario::parse::parse;
-use quorarium::scenario::statement::Statement;
+use quorarium_core::scenario::parse::parse;
+use quorarium_core::scenario::statement::Statement;
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
 use std::fs;

@@ -2,7 +2,7 @@
 
 use super::{CASES, all_end_with};
 use crate::support::program::quorarium;
-use quorarium::scenario::parse::parse;
+use quorarium_core::scenario::parse::parse;
 use std::fs;
 
 /// The files that are rejected, with what the error says.

@@ -4,11 +4,11 @@ use super::CASES;
 use crate::support::files::files_below;
 use crate::support::program::{file, quorarium};
 use crate::support::sweep;
-use quorarium::presets::PRESETS;
-use quorarium::protocol::value::Value;
-use quorarium::session::open::open_scenario;
-use quorarium::session::runner::play;
-use quorarium::session::warnings::run_fleet;
+use quorarium_core::presets::PRESETS;
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::session::reporting::runner::play;
+use quorarium_core::session::warnings::run_fleet;
+use quorarium_engine::protocol::value::Value;
 use std::collections::BTreeSet;
 use std::fs;
 

@@ -2,9 +2,9 @@
 
 use super::{all_end_with, warnings_of};
 use crate::support::program::quorarium;
-use quorarium::catalog::{self, about, words};
-use quorarium::scenario::parse::parse;
-use quorarium::session::open::open_scenario;
+use quorarium_core::catalog::{self, about, words};
+use quorarium_core::scenario::parse::parse;
+use quorarium_core::session::opening::open::open_scenario;
 
 fn lines(text: &str) -> String {
     text.replace("; ", "\n") + "\n"
@@ -212,7 +212,7 @@ fn the_statements_in_hints_can_be_followed() {
 #[test]
 fn the_command_line_takes_other_names() {
     assert_eq!(words::protocol("multiraft"), "multi-raft");
-    let name = quorarium::presets::of("two-phase-commit").next().unwrap().name;
+    let name = quorarium_core::presets::of("two-phase-commit").next().unwrap().name;
     let built_in = format!("2pc/{name}");
     for arguments in [
         &["swarm", "abd", "--seeds=1", "--events=50", "--nodes=3", "--set", "R=3"][..],

@@ -1,7 +1,7 @@
 //! Each rule with a short trace that breaks it, next to the legal traces that look most like it.
 
 use super::{read, report};
-use quorarium::session::open::open_scenario;
+use quorarium_core::session::opening::open::open_scenario;
 use serde_json::{Value, json};
 
 /// A trace of three servers, with 40 ms between its events, and 1.2 s before its end.

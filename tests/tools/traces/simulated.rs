@@ -1,10 +1,10 @@
 //! Writes a run of our own Raft as a trace. The benchmarks use this too.
 
-use quorarium::protocol::cluster::NodeId;
-use quorarium::protocols::raft::message::{Outcome, RaftMessage};
-use quorarium::sim::event::{Event, EventKind};
-use quorarium::sim::network::{Body, Packet};
-use quorarium::sim::world::World;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocols::raft::message::{Outcome, RaftMessage};
+use quorarium_engine::sim::event::{Event, EventKind};
+use quorarium_engine::sim::network::{Body, Packet};
+use quorarium_engine::sim::world::World;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 

@@ -3,10 +3,10 @@
 use super::{ApiResult, range};
 use crate::catalog;
 use crate::presets::PRESETS;
-use crate::protocol::rule::Switch;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::session::Session;
-use crate::sim::history::{NOBODY, Record};
+use quorarium_engine::protocol::rule::Switch;
+use quorarium_engine::sim::history::{NOBODY, Record};
 use serde::Serialize;
 
 /// A protocol.

@@ -2,13 +2,13 @@
 
 use crate::find::random_runs::first_run;
 use crate::find::reach::Schedule;
-use crate::language::{lookup, tr};
-use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::theorems::{Demonstration, Theorems};
-use crate::protocols::theorems;
 use crate::session::Session;
-use crate::sim::action::Action;
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::theorems::{Demonstration, Theorems};
+use quorarium_engine::protocols::theorems;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::{lookup, tr};
 
 /// A candidate may need one election to learn the current term, and another to get past it.
 const ELECTIONS: usize = 3;

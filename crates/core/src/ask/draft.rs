@@ -10,10 +10,10 @@ use crate::find::inquiry::EFFORT_MAX;
 use crate::find::reach::bounds::Stated;
 use crate::find::reach::{Bounds, Ending};
 use crate::link::Query;
-use crate::protocol::headline::capitalised;
 use crate::scenario::condition::{Condition, Expr};
 use crate::scenario::diagnostic::Diagnostic;
-use crate::sim::world::World;
+use quorarium_engine::protocol::headline::capitalised;
+use quorarium_engine::sim::world::World;
 
 #[derive(Default)]
 pub struct Draft {

@@ -10,10 +10,10 @@ mod record;
 mod tests;
 mod writing;
 
-use crate::protocol::cluster::MemberRole;
-use crate::protocol::questions::Grid as Layout;
 use crate::scenario::phrase::NODES_MAX;
 use crate::scenario::statement::Statement;
+use quorarium_engine::protocol::cluster::MemberRole;
+use quorarium_engine::protocol::questions::Grid as Layout;
 
 /// The fewest cells that a log is shown with.
 const ENTRIES_MIN: usize = 3;

@@ -1,22 +1,22 @@
 //! Sums up what had to happen in a run before its condition became true: elections, crashes, lost entries and adopted values.
 
 use super::topics::{Entry, declared, led_term, log, snapshot_index};
-use crate::language::tr;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::headline::capitalised;
-use crate::protocol::inspect::LogCell;
-use crate::protocol::invariant::title;
-use crate::protocol::profile::Workload;
-use crate::protocol::questions::{Proposals, Questions};
-use crate::protocol::timers::TimerKind;
-use crate::protocol::value::Value;
 use crate::scenario::parse::{first_word, parse_statement};
 use crate::session::Session;
 use crate::session::resolving::divergence;
-use crate::sim::linearize::Verdict;
-use crate::sim::swarm::{BUDGET, LINEARIZABILITY};
-use crate::sim::world::World;
-use crate::wording::{and_list, with_period};
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::headline::capitalised;
+use quorarium_engine::protocol::inspect::LogCell;
+use quorarium_engine::protocol::invariant::title;
+use quorarium_engine::protocol::profile::Workload;
+use quorarium_engine::protocol::questions::{Proposals, Questions};
+use quorarium_engine::protocol::timers::TimerKind;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::sim::linearize::Verdict;
+use quorarium_engine::sim::swarm::{BUDGET, LINEARIZABILITY};
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::tr;
+use quorarium_engine::wording::{and_list, with_period};
 
 /// One thing that happens.
 struct Clause {

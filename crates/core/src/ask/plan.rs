@@ -6,14 +6,14 @@ use super::question::{Predicate, Question, Subject};
 use super::topics::{Entry, Topics, led_term, number, snapshot_index};
 use crate::find::reach::Bounds;
 use crate::find::reach::bounds::{MOST, quorum};
-use crate::language::tr;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::questions::{Commit, Proposals, Questions};
 use crate::scenario::condition::{Condition, Literal};
 use crate::scenario::vocabulary::NEXT_LEADER;
 use crate::session::Session;
 use crate::session::resolving::divergence::DIVERGED;
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::questions::{Commit, Proposals, Questions};
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::tr;
 
 pub struct Plan {
     /// The condition for each node, entry or value that the question is about.

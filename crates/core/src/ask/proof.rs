@@ -7,17 +7,16 @@ mod assumptions;
 mod comparison;
 mod logic;
 
-pub use crate::protocol::theorems::Vote;
+use quorarium_engine::protocol::theorems::{Argument, Demonstration, Vote};
 
 use super::attempt::Attempt;
-use crate::language::lookup;
-use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::rule::Rule;
-use crate::protocol::theorems::{Argument, Demonstration};
-use crate::protocols::theorems;
 use crate::scenario::condition::Condition;
 use crate::session::Session;
 use logic::Prover;
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::rule::Rule;
+use quorarium_engine::protocols::theorems;
+use quorarium_engine::translation::lookup;
 
 /// The reason why no continuation of a run makes a condition true.
 #[derive(Clone, Debug, PartialEq)]

@@ -1,11 +1,11 @@
 //! The questions about a state. Each is a sentence with a subject and a predicate, or one that the protocol words itself.
 
 use super::topics::{Entry, Topics};
-use crate::language::{lookup, tr};
-use crate::protocol::domain::Numbering;
-use crate::protocol::invariant::title;
-use crate::protocol::questions::Outcome;
-use crate::wording::and_list;
+use quorarium_engine::protocol::domain::Numbering;
+use quorarium_engine::protocol::invariant::title;
+use quorarium_engine::protocol::questions::Outcome;
+use quorarium_engine::translation::{lookup, tr};
+use quorarium_engine::wording::and_list;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Subject {

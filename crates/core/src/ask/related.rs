@@ -8,10 +8,10 @@ use super::proof;
 use super::question::{Question, Subject};
 use super::topics::Topics;
 use crate::find::random_runs::first_run;
-use crate::language::tr;
-use crate::protocol::cluster::NodeSet;
 use crate::scenario::condition::{Condition, Expr};
 use crate::session::Session;
+use quorarium_engine::protocol::cluster::NodeSet;
+use quorarium_engine::translation::tr;
 
 const SHOWN_MAX: usize = 3;
 

@@ -1,14 +1,14 @@
 //! The votes that a candidate would get, as a roll call for the picture.
 
-use super::proof::Vote;
 use super::question::Predicate;
 use super::search::Search;
-use crate::language::{msg, tr};
-use crate::protocol::cluster::NodeSet;
-use crate::protocol::headline::{Count, CountKind};
-use crate::protocol::quorum_sizes::QuorumKind;
 use crate::session::explaining::why_not::{Fate, RollCall, Row};
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::NodeSet;
+use quorarium_engine::protocol::headline::{Count, CountKind};
+use quorarium_engine::protocol::quorum_sizes::QuorumKind;
+use quorarium_engine::protocol::theorems::Vote;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::{msg, tr};
 
 /// The fate whose mark stands for a vote.
 pub fn fate(vote: &Vote) -> Fate {

@@ -16,11 +16,11 @@ use crate::find::Case;
 use crate::find::inquiry::{EFFORT_MAX, Task};
 use crate::find::reach::bounds::Stated;
 use crate::find::reach::{Answer, Bounds, Ending, Query, Report, Schedule};
-use crate::language::tr;
 use crate::link;
 use crate::session::Session;
 use crate::session::past::bookmark::{Bookmark, BranchPoint};
 use crate::session::warnings::dormant_rules::DormantRule;
+use quorarium_engine::translation::tr;
 use start::Start;
 
 pub struct Search {

@@ -5,9 +5,9 @@ mod possible;
 
 use self::possible::Assumption;
 use super::topics::declared;
-use crate::language::tr;
 use crate::session::Session;
-use crate::wording::and_list;
+use quorarium_engine::translation::tr;
+use quorarium_engine::wording::and_list;
 use serde::Serialize;
 use std::fmt;
 

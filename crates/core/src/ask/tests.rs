@@ -6,10 +6,10 @@ use super::plan::Plan;
 use super::question::{Predicate, Question};
 use super::topics::Topics;
 use crate::find::reach::Bounds;
-use crate::protocols::PROTOCOLS;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::session::Session;
 use crate::session::opening::open::open_scenario;
+use quorarium_engine::protocols::PROTOCOLS;
 
 /// The example of a protocol's grid, or else a new cluster.
 fn example(protocol: &str) -> Session {

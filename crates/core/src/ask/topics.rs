@@ -2,12 +2,12 @@
 
 use crate::catalog::find_protocol;
 use crate::find::reach::Bounds;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::questions::{Proposals, Questions};
-use crate::protocol::value::Value;
-use crate::protocols::questions;
-use crate::sim::explore::VALUES;
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::questions::{Proposals, Questions};
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::protocols::questions;
+use quorarium_engine::sim::explore::VALUES;
+use quorarium_engine::sim::world::World;
 
 /// Questions can name the entries at this many indexes, from the end of each log.
 const INDEXES_MAX: usize = 100;

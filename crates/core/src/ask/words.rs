@@ -11,9 +11,9 @@ mod tokens;
 
 use super::question::{Predicate, Question, Subject};
 use super::topics::Topics;
-use crate::language::tr;
-use crate::wording::and_list;
 use patterns::Pattern;
+use quorarium_engine::translation::tr;
+use quorarium_engine::wording::and_list;
 use tokens::{Token, has};
 
 /// The maximum number of questions that are offered.

@@ -1,13 +1,13 @@
 //! Finds every error in a text, although the code that opens a text stops at the first one.
 
 use crate::experiment::Experiment;
-use crate::language::tr;
 use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
 use crate::scenario::parse::{first_word, parse};
 use crate::scenario::section;
 use crate::session::opening::trust;
 use crate::session::warnings::open_reviewed;
 use crate::text::normalize;
+use quorarium_engine::translation::tr;
 use std::cell::Cell;
 
 /// Returns all the errors of a text, in the order of their lines.

@@ -7,8 +7,6 @@ use super::words::Words;
 use super::{Completion, Completions, condition};
 use crate::catalog::{self, SERVICES, entries, find_protocol};
 use crate::experiment::{Measure, Parameter};
-use crate::language::lookup;
-use crate::protocol::options::OptionKind;
 use crate::scenario::grammar::forms::Row;
 use crate::scenario::parse::first_word;
 use crate::scenario::phrase::MULTI_RAFT;
@@ -16,6 +14,8 @@ use crate::scenario::picture_parts::Part;
 use crate::scenario::statement::{LEADER, MACHINE, MAP};
 use crate::scenario::subject::COUNTS;
 use crate::scenario::token;
+use quorarium_engine::protocol::options::OptionKind;
+use quorarium_engine::translation::lookup;
 
 /// Completions, and the part of the word at the cursor that they replace.
 pub(super) type Offer<'a> = (&'a str, Vec<Completion>);

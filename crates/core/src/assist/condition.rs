@@ -10,7 +10,7 @@ use crate::scenario::evaluate::Quantifier;
 use crate::scenario::grammar::conditions::CONDITIONS;
 use crate::scenario::statement::LEADER;
 use crate::scenario::vocabulary::HEARD;
-use crate::sim::observer::PROPERTIES;
+use quorarium_engine::sim::observer::PROPERTIES;
 
 /// The words after which a condition begins.
 const OPENERS: [&str; 4] = ["until", "expect", "always", "never"];

@@ -3,8 +3,8 @@
 use super::Span;
 use super::usage::{Slot, forms, rows};
 use crate::scenario::parse::first_word;
-use crate::scenario::statement::AnnotationKind;
 use crate::scenario::token;
+use quorarium_engine::sim::history::AnnotationKind;
 
 /// The words that join the parts of a condition.
 pub(super) const CONNECTIVES: [&str; 3] = ["and", "or", "not"];

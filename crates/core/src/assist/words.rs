@@ -3,20 +3,21 @@
 use super::Completion;
 use super::usage::first_sentence;
 use super::values::Values;
-use crate::catalog::{find_protocol, is_custom};
-use crate::fleet;
-use crate::language::lookup;
-use crate::protocol::domain::Domain;
-use crate::protocol::erased::AnyProtocol;
-use crate::protocol::options::OptionSpec;
-use crate::protocol::rule::Rule;
+use crate::catalog::custom::is_custom;
+use crate::catalog::find_protocol;
 use crate::scenario::parse::{first_word, parse};
 use crate::scenario::phrase::MULTI_RAFT;
 use crate::scenario::section;
 use crate::scenario::statement::MACHINE;
 use crate::scenario::vocabulary::{HEARD, Introduced};
 use crate::session::Session;
-use crate::sim::network::CLIENT_KINDS;
+use quorarium_engine::fleet;
+use quorarium_engine::protocol::domain::Domain;
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::protocol::options::OptionSpec;
+use quorarium_engine::protocol::rule::Rule;
+use quorarium_engine::sim::network::CLIENT_KINDS;
+use quorarium_engine::translation::lookup;
 
 pub(super) struct Words<'a> {
     pub values: &'a Values,

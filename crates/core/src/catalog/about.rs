@@ -4,9 +4,10 @@
 //! reads.
 
 use super::SERVICE_ABOUTS;
-use crate::protocol::about::{About, OptionTopic, RuleRow, Words, about_column};
-use crate::protocols::ABOUTS;
-use crate::{custom, fleet, sim};
+use crate::custom;
+use quorarium_engine::protocol::about::{About, OptionTopic, RuleRow, Words, about_column};
+use quorarium_engine::protocols::ABOUTS;
+use quorarium_engine::{fleet, sim};
 
 /// The descriptions that belong to no entry of the catalog.
 const OTHERS: &[(&str, About)] = &[
@@ -80,7 +81,7 @@ pub fn rule(id: &str) -> Option<&'static RuleRow> {
 mod tests {
     use super::*;
     use crate::catalog::loaded;
-    use crate::protocol::rule::Switch;
+    use quorarium_engine::protocol::rule::Switch;
 
     #[test]
     fn every_rule_that_can_be_turned_off_has_one_row_of_its_kind() {

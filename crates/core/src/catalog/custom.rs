@@ -5,9 +5,9 @@
 
 use crate::custom::recording::{Replayer, Unanswered};
 use crate::custom::{self, NodeCode, quickjs, skeleton};
-use crate::protocol::code::{Fault, SharedCode};
-use crate::protocol::erased::AnyProtocol;
-use crate::protocols::{Fetched, Missing, ProtocolEntry};
+use quorarium_engine::protocol::code::{Fault, SharedCode};
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::protocols::{Fetched, Missing, ProtocolEntry};
 use std::pin::Pin;
 use std::rc::Rc;
 use std::sync::OnceLock;

@@ -4,8 +4,8 @@
 //! before any protocol has been downloaded.
 
 use super::{SERVICE_MESSAGE_KINDS, about};
-use crate::protocol::about::Words;
-use crate::protocols::MESSAGE_KINDS;
+use quorarium_engine::protocol::about::Words;
+use quorarium_engine::protocols::MESSAGE_KINDS;
 
 /// True if two words differ only in case, hyphens and underscores.
 fn is_spelling_of(typed: &str, word: &str) -> bool {

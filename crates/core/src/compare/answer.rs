@@ -2,10 +2,10 @@
 
 use super::report::{milliseconds, tenths};
 use super::{Comparison, Run, transaction};
-use crate::language::{fill_in, lookup, tr};
-use crate::protocol::command::in_sentence;
 use crate::scenario::phrase::Answer;
-use crate::sim::trace::TraceLine;
+use quorarium_engine::protocol::command::in_sentence;
+use quorarium_engine::sim::trace::TraceLine;
+use quorarium_engine::translation::{fill as fill_in, lookup, tr};
 
 /// A result, as a sentence that ends with its value.
 pub struct Finding<'r> {

@@ -3,17 +3,18 @@
 
 use super::report::milliseconds;
 use super::{Comparison, Move, Run, transaction, uptime};
-use crate::language::{fill_in, tr};
-use crate::protocol::epoch::Epoch;
-use crate::protocol::time::Micros;
-use crate::render::layouts::stage::{self, Seen, StageParams};
+use crate::render::layouts::stage;
 use crate::render::parts::font::Font;
 use crate::render::parts::target::Target;
+use crate::render::parts::viewpoint::{Seen, StageParams};
 use crate::render::{Anchor, Form, Length, Point, Shape, px};
 use crate::scenario::phrase::NodeVerb;
 use crate::scenario::statement::Statement;
 use crate::session::showing::scene::{NodeScene, Scene};
-use crate::sim::history::NOBODY;
+use quorarium_engine::protocol::epoch::Epoch;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::sim::history::NOBODY;
+use quorarium_engine::translation::{fill as fill_in, tr};
 
 /// The height of the band of leaders, in whole pixels.
 pub const BAND_HEIGHT: u32 = 64;

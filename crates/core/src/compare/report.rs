@@ -2,14 +2,14 @@
 
 use super::answer::finding;
 use super::{Comparison, Run, transaction};
-use crate::language::{lookup, msg, tr};
-use crate::protocol::time::Micros;
 use crate::scenario::phrase::Answer;
 use crate::session::explaining::sources::sources;
 use crate::session::past::cost::Cost;
 use crate::session::showing::scene::NodeScene;
-use crate::sim::trace::TraceLine;
-use crate::wording::and_list;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::sim::trace::TraceLine;
+use quorarium_engine::translation::{lookup, msg, tr};
+use quorarium_engine::wording::and_list;
 use std::fmt::Write;
 
 /// Formats a time in whole milliseconds.

@@ -2,14 +2,14 @@
 
 use super::report::{milliseconds, status};
 use super::{Comparison, Run, picture, timeline};
-use crate::language::{lookup, tr};
 use crate::live::style_sheets;
-use crate::protocol::time::Micros;
 use crate::render::Frame;
-use crate::render::layouts::stage::StageParams;
 use crate::render::parts::layout::Beside;
+use crate::render::parts::viewpoint::StageParams;
 use crate::render::stills::flow::{BODY, Flow, MARGIN, MUTED, SMALL, STRONG, TITLE};
 use crate::session::explaining::sources::source_name;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::{lookup, tr};
 
 const STYLE: &str = style_sheets!("timeline-pictures.css", "compare-pictures.css");
 

@@ -4,12 +4,12 @@ use super::picture::{Scale, leaders, script_scale};
 use super::report::milliseconds;
 use super::transaction::{Locks, Period};
 use super::{Comparison, Run};
-use crate::language::tr;
-use crate::protocol::headline::in_words;
-use crate::protocol::time::Micros;
 use crate::render::parts::font::Font;
 use crate::render::{Anchor, Form, Length, Point, Shape, px};
 use crate::session::past::command_outcome::Copies;
+use quorarium_engine::protocol::headline::in_words;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::tr;
 
 /// Its height, in whole pixels.
 pub const HEIGHT: u32 = 88;

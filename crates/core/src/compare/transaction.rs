@@ -3,14 +3,14 @@
 use super::Run;
 use super::answer::{Finding, plain};
 use super::report::milliseconds;
-use crate::language::{lookup, msg, tr};
-use crate::protocol::cluster::NodeSet;
-use crate::protocol::time::Micros;
-use crate::protocol::transaction::Status;
 use crate::session::Session;
-use crate::sim::trace::TraceLine;
-use crate::sim::world::World;
-use crate::wording::and_list;
+use quorarium_engine::protocol::cluster::NodeSet;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::transaction::Status;
+use quorarium_engine::sim::trace::TraceLine;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::{lookup, msg, tr};
+use quorarium_engine::wording::and_list;
 
 /// How far the participants have come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,11 +2,11 @@
 
 use super::Run;
 use super::report::milliseconds;
-use crate::language::tr;
-use crate::protocol::cluster::NodeSet;
-use crate::protocol::time::Micros;
 use crate::session::Session;
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::NodeSet;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::tr;
 
 /// The nodes that the band is about.
 fn observed(world: &World) -> NodeSet {

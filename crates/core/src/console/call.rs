@@ -1,11 +1,11 @@
 //! Takes a line apart: the tool that it addresses, its command, its arguments, its flags and its servers.
 
 use super::{Form, Line, LineKind, Plan, Terminal};
-use crate::language::tr;
-use crate::protocol::cluster::NodeId;
 use crate::scenario::word::unknown;
 use crate::services::shell::{self, SHELL_SYNTAX};
 use crate::services::words::without_usage;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::translation::tr;
 
 /// A command with its arguments and flags.
 #[derive(Default)]

@@ -3,12 +3,8 @@
 mod cluster;
 
 use crate::console::{
-    Call, Line, LineKind, Plan, Syntax, Terminal, Tool, not_simulated, quoted, seconds, table,
+    Call, Line, LineKind, Plan, Syntax, Terminal, Tool, not_simulated, seconds, table,
 };
-use crate::language::tr;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::command::Operation;
-use crate::protocol::time::Micros;
 use crate::services::etcd::Etcd;
 use crate::services::etcd::client::{Client, Output};
 use crate::services::etcd::command::{Error, Keys, Op, Outcome, Request, Watch};
@@ -16,7 +12,12 @@ use crate::services::etcd::parse::{is_plain_end, words_of};
 use crate::services::etcd::server::Server;
 use crate::services::etcd::spelling::{SECOND, request_in, spell, ttl_text, with_keys};
 use crate::services::etcd::view::View;
+use crate::services::shell::quoted;
 use crate::services::transcript::Transcript;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::tr;
 use std::any::Any;
 
 static SYNTAX: Syntax = Syntax {

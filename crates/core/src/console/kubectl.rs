@@ -2,13 +2,13 @@
 
 use crate::console::etcdctl::{self, newest};
 use crate::console::{Call, Line, LineKind, Plan, Syntax, Terminal, Tool, not_simulated, table};
-use crate::language::tr;
-use crate::protocol::command::Operation;
 use crate::services::etcd::Etcd;
 use crate::services::etcd::kubernetes::api::{Change, Status, Verb};
 use crate::services::etcd::kubernetes::kubectl::{Command, Output, Then};
 use crate::services::etcd::kubernetes::object::{Kind, Object, Objects, REPLICAS_MAX};
 use crate::services::transcript::Transcript;
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::translation::tr;
 use std::any::Any;
 
 static SYNTAX: Syntax = Syntax {

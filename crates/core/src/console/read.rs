@@ -2,12 +2,12 @@
 
 use super::call::{listed, not_simulated, slots};
 use super::{Call, Form, LineKind, Plan, Rejection, Terminal};
-use crate::language::tr;
-use crate::protocol::time::Micros;
 use crate::scenario::command::joined;
 use crate::scenario::statement::KUBECTL;
 use crate::scenario::word::{did_you_mean, distance};
 use crate::services::shell::SHELL_SYNTAX;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::tr;
 
 /// The commands that every terminal has, because they control the simulation.
 const COMMON: &[Form] = &[

@@ -1,8 +1,6 @@
 //! zkCli's syntax and output, for the console.
 
 use crate::console::{Call, Line, LineKind, Plan, Syntax, Terminal, Tool, not_simulated};
-use crate::language::tr;
-use crate::protocol::command::Operation;
 use crate::services::transcript::Transcript;
 use crate::services::words::LITERAL;
 use crate::services::zookeeper::ZooKeeper;
@@ -13,6 +11,8 @@ use crate::services::zookeeper::parse::{Command, Extra, from_operation, is_keywo
 use crate::services::zookeeper::spelling::{deleted_subtree, is_below, spell};
 use crate::services::zookeeper::tree::{Tree, Znode, name_of};
 use crate::services::zookeeper::watches::Event;
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::translation::tr;
 use std::any::Any;
 
 static SYNTAX: Syntax = Syntax {

@@ -1,7 +1,7 @@
 //! What Settings and scenarios say about the protocols for a learner's own code.
 
-use crate::language::msg;
-use crate::protocol::about::{About, OptionTopic, Words};
+use quorarium_engine::protocol::about::{About, OptionTopic, Words};
+use quorarium_engine::translation::msg;
 
 pub(crate) const ABOUT: About = About {
     options: &[

@@ -2,15 +2,16 @@
 
 use super::disk::Saved;
 use super::node::Node;
-use crate::protocol::cluster::{Cluster, NodeId};
-use crate::protocol::command::{CallId, Command, written};
-use crate::protocol::erased::Witness;
-use crate::protocol::invariant::{Invariant, Report};
-use crate::protocol::shared_map::SharedMap;
-use crate::protocol::shared_vec::SharedVec;
-use crate::protocols::raft::invariants::{self as raft, ServerView, Servers};
-use crate::protocols::raft::node::Persistent;
 use litemap::LiteMap;
+use quorarium_engine::protocol::cluster::{Cluster, NodeId};
+use quorarium_engine::protocol::command::{CallId, Command, written};
+use quorarium_engine::protocol::erased::Witness;
+use quorarium_engine::protocol::invariant::{Invariant, Report};
+use quorarium_engine::protocol::shared_map::SharedMap;
+use quorarium_engine::protocol::shared_vec::SharedVec;
+use quorarium_engine::protocols::raft::invariants as raft;
+use quorarium_engine::protocols::raft::invariants::{ServerView, Servers};
+use quorarium_engine::protocols::raft::node::Persistent;
 
 /// The invariant that an exception, a limit or an invalid value violates.
 pub const RUNS_WITHOUT_ERROR: &str = "Runs Without Error";

@@ -2,9 +2,9 @@
 
 use super::declaration::Declaration;
 use super::quickjs;
-use crate::protocol::code::{Code, Fault, SharedCode};
-use crate::protocol::digest::Digest;
-use crate::protocol::erased::AnyProtocol;
+use quorarium_engine::protocol::code::{Code, Fault, SharedCode};
+use quorarium_engine::protocol::digest::Digest;
+use quorarium_engine::protocol::erased::AnyProtocol;
 use std::cell::{Cell, LazyCell, OnceCell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;

@@ -1,7 +1,7 @@
 //! Commands as the strings that a learner's node passes on unread, such as `x=1 (c1 #2)` for the second call of client c1.
 
-use crate::protocol::cluster::ClientId;
-use crate::protocol::command::{CallId, Command, Operation};
+use quorarium_engine::protocol::cluster::ClientId;
+use quorarium_engine::protocol::command::{CallId, Command, Operation};
 use serde_json::Value as Json;
 
 /// Stands in for the call of a command that a scenario put on a disk or into a message.

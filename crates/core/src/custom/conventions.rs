@@ -1,10 +1,10 @@
 //! What the names in a learner's code mean. That code declares no facts, so the usual names of the papers stand for them.
 
-use crate::language::msg;
-use crate::protocol::leadership::{Leadership, Votes};
-use crate::protocol::profile::Messages;
-use crate::protocol::timers::{TimerKind, TimerSpec};
-use crate::protocol::variables::{Contents, Variables};
+use quorarium_engine::protocol::leadership::{Leadership, Votes};
+use quorarium_engine::protocol::profile::Messages;
+use quorarium_engine::protocol::timers::{TimerKind, TimerSpec};
+use quorarium_engine::protocol::variables::{Contents, Variables};
+use quorarium_engine::translation::msg;
 
 pub(super) const LEADERSHIP: Leadership = Leadership {
     elected_role: Some("leading"),

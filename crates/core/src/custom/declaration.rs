@@ -2,9 +2,9 @@
 
 use super::protocol::Custom;
 use super::{ANY, RAFT};
-use crate::protocol::code::Fault;
-use crate::protocol::erased::AnyProtocol;
-use crate::sim::network::CLIENT_KINDS;
+use quorarium_engine::protocol::code::Fault;
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::sim::network::CLIENT_KINDS;
 use serde::Deserialize;
 use std::cell::RefCell;
 

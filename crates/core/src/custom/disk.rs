@@ -3,11 +3,11 @@
 use super::figure_2::{self, PERSISTENT};
 use super::json::{Object, Shown};
 use super::known_log::KnownLog;
-use crate::language::msg;
-use crate::protocol::cluster::Cluster;
-use crate::protocol::inspect::{DisplayList, Inspect};
-use crate::protocol::{Given, Stable};
-use crate::protocols::raft::node::Persistent;
+use quorarium_engine::protocol::cluster::Cluster;
+use quorarium_engine::protocol::inspect::{DisplayList, Inspect};
+use quorarium_engine::protocol::{Given, Stable};
+use quorarium_engine::protocols::raft::node::Persistent;
+use quorarium_engine::translation::msg;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

@@ -4,8 +4,8 @@ use super::figure_2::PERSISTENT;
 use super::json::Object;
 use super::message::Letter;
 use super::node::Node;
-use crate::sim::network::Body;
-use crate::sim::world::World;
+use quorarium_engine::sim::network::Body;
+use quorarium_engine::sim::world::World;
 use serde_json::Value as Json;
 use serde_json::value::RawValue;
 

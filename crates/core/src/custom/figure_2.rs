@@ -2,13 +2,13 @@
 
 use super::command;
 use super::json::{Object, shortened};
-use crate::protocol::cluster::{Cluster, NodeId};
-use crate::protocol::membership::Configuration;
-use crate::protocol::value::COUNTER_MAX;
-use crate::protocol::{Given, Stable};
-use crate::protocols::raft::invariants::ServerView;
-use crate::protocols::raft::log::{Entry, Log};
-use crate::protocols::raft::node::Persistent;
+use quorarium_engine::protocol::cluster::{Cluster, NodeId};
+use quorarium_engine::protocol::membership::Configuration;
+use quorarium_engine::protocol::value::COUNTER_MAX;
+use quorarium_engine::protocol::{Given, Stable};
+use quorarium_engine::protocols::raft::invariants::ServerView;
+use quorarium_engine::protocols::raft::log::{Entry, Log};
+use quorarium_engine::protocols::raft::node::Persistent;
 use serde_json::{Value as Json, json};
 
 pub const PERSISTENT: [&str; 3] = ["currentTerm", "votedFor", "log"];

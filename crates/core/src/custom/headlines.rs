@@ -2,11 +2,11 @@
 
 use super::checks::Ghost;
 use super::node::Node;
-use crate::protocol::cluster::NodeSet;
-use crate::protocol::erased::{AnyNode, Witness};
-use crate::protocol::headline::{HeadlineFacts, Named};
-use crate::protocol::inspect::Variable;
-use crate::protocol::value::Value;
+use quorarium_engine::protocol::cluster::NodeSet;
+use quorarium_engine::protocol::erased::{AnyNode, Witness};
+use quorarium_engine::protocol::headline::{HeadlineFacts, Named};
+use quorarium_engine::protocol::inspect::Variable;
+use quorarium_engine::protocol::value::Value;
 
 const SEVERAL_LEAD: &str = "{nodes} each act as {role}.";
 const LEADS_LATEST: &str = "{nodes} is the current {role}.";

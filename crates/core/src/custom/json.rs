@@ -1,9 +1,9 @@
 //! A node's state and messages as JSON text. Only the top level is split into fields, because most steps read nothing deeper.
 
-use crate::protocol::cluster::Cluster;
-use crate::protocol::digest::Digest;
-use crate::protocol::inspect::Variable;
-use crate::protocol::value::Value;
+use quorarium_engine::protocol::cluster::Cluster;
+use quorarium_engine::protocol::digest::Digest;
+use quorarium_engine::protocol::inspect::Variable;
+use quorarium_engine::protocol::value::Value;
 use serde::de::{Deserializer, MapAccess, Visitor};
 use serde_json::Value as Json;
 use serde_json::value::RawValue;

@@ -3,15 +3,15 @@
 use super::command;
 use super::figure_2::{self, entries_to_json};
 use super::json::{Object, Shown};
-use crate::language::tr;
-use crate::protocol::card::Card;
-use crate::protocol::cluster::Cluster;
-use crate::protocol::command::written;
-use crate::protocol::epoch::Epoch;
-use crate::protocol::inspect::Inspect;
-use crate::protocol::{Given, Message};
-use crate::protocols::raft::log::Entry;
-use crate::protocols::raft::node::Persistent;
+use quorarium_engine::protocol::card::Card;
+use quorarium_engine::protocol::cluster::Cluster;
+use quorarium_engine::protocol::command::written;
+use quorarium_engine::protocol::epoch::Epoch;
+use quorarium_engine::protocol::inspect::Inspect;
+use quorarium_engine::protocol::{Given, Message};
+use quorarium_engine::protocols::raft::log::Entry;
+use quorarium_engine::protocols::raft::node::Persistent;
+use quorarium_engine::translation::tr;
 use serde_json::{Map, Value as Json};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -8,27 +8,27 @@ use super::node::{Cause, Node};
 use super::telling::STEP;
 use super::view::applied_cells;
 use super::{ANY, RAFT, conventions};
-use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
-use crate::protocol::domain::{Domain, Numbering};
-use crate::protocol::erased::{
+use quorarium_engine::protocol::cluster::{Cluster, NodeId, NodeSet};
+use quorarium_engine::protocol::domain::{Domain, Numbering};
+use quorarium_engine::protocol::erased::{
     AnyGhost, AnyMessage, AnyNode, AnyProtocol, AnyStable, Input, Step, TimerNames, Witness,
 };
-use crate::protocol::given::Stated;
-use crate::protocol::headline::HeadlineFacts;
-use crate::protocol::inspect::{BallotRow, Glyph, LogCell, Vocabulary};
-use crate::protocol::invariant::Invariant;
-use crate::protocol::key_moment::{KeyMoment, LastStep};
-use crate::protocol::leadership::Leadership;
-use crate::protocol::membership::Configuration;
-use crate::protocol::options::{OptionKind, OptionSpec, Settings};
-use crate::protocol::outbox::Effect;
-use crate::protocol::profile::Profile;
-use crate::protocol::time::Micros;
-use crate::protocol::value::Value;
-use crate::protocol::window::Window;
-use crate::protocol::{Given, Protocol};
-use crate::protocols::raft::node::Persistent;
-use crate::protocols::raft::{Raft, invariants};
+use quorarium_engine::protocol::given::Stated;
+use quorarium_engine::protocol::headline::HeadlineFacts;
+use quorarium_engine::protocol::inspect::{BallotRow, Glyph, LogCell, Vocabulary};
+use quorarium_engine::protocol::invariant::Invariant;
+use quorarium_engine::protocol::key_moment::{KeyMoment, LastStep};
+use quorarium_engine::protocol::leadership::Leadership;
+use quorarium_engine::protocol::membership::Configuration;
+use quorarium_engine::protocol::options::{OptionKind, OptionSpec, Settings};
+use quorarium_engine::protocol::outbox::Effect;
+use quorarium_engine::protocol::profile::Profile;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::protocol::window::Window;
+use quorarium_engine::protocol::{Given, Protocol};
+use quorarium_engine::protocols::raft::node::Persistent;
+use quorarium_engine::protocols::raft::{Raft, invariants};
 use std::any::Any;
 use std::ops::RangeInclusive;
 

@@ -13,8 +13,8 @@ use native as platform;
 #[cfg(target_arch = "wasm32")]
 use page as platform;
 
-use crate::protocol::code::{Code, Fault};
 use platform::Interpreter;
+use quorarium_engine::protocol::code::{Code, Fault};
 use serde_json::Value;
 use std::cell::RefCell;
 use std::rc::Rc;

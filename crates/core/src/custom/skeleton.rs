@@ -5,7 +5,7 @@
 
 use super::NodeCode;
 use super::declaration::Declaration;
-use crate::protocol::code::{Code, Fault};
+use quorarium_engine::protocol::code::{Code, Fault};
 use serde_json::{Value as Json, json};
 use std::rc::Rc;
 

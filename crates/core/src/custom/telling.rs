@@ -8,16 +8,16 @@ use super::figure_2::Server;
 use super::json::{Object, Shown, shortened};
 use super::node::{Cause, Node};
 use super::view::{command_of, entries};
-use crate::language::in_english;
-use crate::protocol::Message;
-use crate::protocol::cluster::{Cluster, NodeId};
-use crate::protocol::code::Fault;
-use crate::protocol::command::{Command, written};
-use crate::protocol::erased::Step;
-use crate::protocol::fact::Citation;
-use crate::protocol::rule::{Rule, Switch};
-use crate::protocol::value::Value;
-use crate::wording::and_list;
+use quorarium_engine::protocol::Message;
+use quorarium_engine::protocol::cluster::{Cluster, NodeId};
+use quorarium_engine::protocol::code::Fault;
+use quorarium_engine::protocol::command::{Command, written};
+use quorarium_engine::protocol::erased::Step;
+use quorarium_engine::protocol::fact::Citation;
+use quorarium_engine::protocol::rule::{Rule, Switch};
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::translation::in_english;
+use quorarium_engine::wording::and_list;
 
 pub static STEP: Rule = RULE;
 

@@ -6,13 +6,13 @@ use super::disk::inspect_persistent;
 use super::figure_2::PERSISTENT;
 use super::json::{Object, Shown, shortened};
 use super::node::Node;
-use crate::language::tr;
-use crate::protocol::cluster::{Cluster, NodeId};
-use crate::protocol::command::{Command, CommandKind};
-use crate::protocol::erased::AnyNode;
-use crate::protocol::inspect::{Glyph, Inspect, LogCell, NodeView};
-use crate::protocol::{NodeStatus, Stable};
-use crate::protocols::raft::log::Entry;
+use quorarium_engine::protocol::cluster::{Cluster, NodeId};
+use quorarium_engine::protocol::command::{Command, CommandKind};
+use quorarium_engine::protocol::erased::AnyNode;
+use quorarium_engine::protocol::inspect::{Glyph, Inspect, LogCell, NodeView};
+use quorarium_engine::protocol::{NodeStatus, Stable};
+use quorarium_engine::protocols::raft::log::Entry;
+use quorarium_engine::translation::tr;
 use serde_json::Value as Json;
 
 impl AnyNode for Node {

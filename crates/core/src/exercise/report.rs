@@ -2,8 +2,8 @@
 
 use super::failed::Failed;
 use super::search::Tried;
-use crate::protocol::value::grouped;
-use crate::wording::plural;
+use quorarium_engine::protocol::value::grouped;
+use quorarium_engine::wording::plural;
 use serde::{Deserialize, Serialize};
 
 /// The layers, in the order in which they run.

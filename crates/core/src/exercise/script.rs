@@ -7,12 +7,13 @@ use super::wait::{TimedOut, step, wait};
 use crate::custom::{NodeCode, RAFT, RUNS_WITHOUT_ERROR, fault_of};
 use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
 use crate::scenario::parse::{first_word, parse};
-use crate::scenario::statement::{AnnotationKind, Statement};
+use crate::scenario::statement::Statement;
 use crate::session::Session;
 use crate::session::opening::setup::after_setup;
 use crate::session::running::advance::UNTIL_AT_MOST;
-use crate::sim::linearize::Verdict;
-use crate::sim::swarm::{BUDGET, LINEARIZABILITY};
+use quorarium_engine::sim::history::AnnotationKind;
+use quorarium_engine::sim::linearize::Verdict;
+use quorarium_engine::sim::swarm::{BUDGET, LINEARIZABILITY};
 
 /// This allows about 50,000 events. A test stays far below that, unless the code's timers or messages never let it rest.
 pub(super) const BUDGET_MAX: u64 = 600_000;

@@ -8,7 +8,7 @@ use super::search::{LIVENESS, Search, SearchPlan};
 use super::slices::{finish, resume};
 use super::unsupported::broken_rule;
 use crate::custom::{NodeCode, RAFT};
-use crate::protocol::code::Fault;
+use quorarium_engine::protocol::code::Fault;
 use std::pin::Pin;
 
 pub struct Tester {

@@ -1,14 +1,14 @@
 //! A test's `run until`. If its condition stays false, this finds the step after which the run shows nothing new.
 
 use super::slices::pause;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::time::Micros;
-use crate::protocol::value::{Value, grouped};
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::statement::Statement;
 use crate::session::Session;
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::value::{Value, grouped};
+use quorarium_engine::sim::world::World;
 use std::collections::BTreeSet;
 
 /// The number of events between two pauses.

@@ -1,14 +1,14 @@
 //! Formulas: arithmetic on the settings of a world, with units.
 
 use super::{Measure, millis, quantity, rounded};
-use crate::language::msg;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::options::OptionValue;
-use crate::protocol::time::Micros;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::word::{Word, unknown};
-use crate::sim::network::Endpoint;
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::options::OptionValue;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::sim::network::Endpoint;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::msg;
 use std::ops::RangeInclusive;
 
 /// The conventional symbols, each with the name that it abbreviates and its meaning.

@@ -1,9 +1,9 @@
 //! Performs the runs of an experiment one by one, and collects their results for a plot or as CSV.
 
 use super::{Experiment, Parameter, rounded, strip};
-use crate::language::tr;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::text::short_csv_cell;
+use quorarium_engine::translation::tr;
 use serde::{Deserialize, Serialize};
 use std::fmt::Write;
 

@@ -6,11 +6,11 @@
 use super::formula::LETTERS;
 use super::measurement::{Point, Results};
 use super::{Experiment, Measure, Parameter, Setting, figure};
-use crate::language::{lookup, tr};
 use crate::render::parts::font::Font;
 use crate::render::parts::pen::PixelPen;
 use crate::render::{Form, Frame, Shape, px};
 use crate::scenario::statement::Statement;
+use quorarium_engine::translation::{lookup, tr};
 use std::fmt::Write;
 
 /// Up to this many runs are drawn as circles. More become the dots of a single path, which the browser draws faster.

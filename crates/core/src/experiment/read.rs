@@ -1,7 +1,6 @@
 //! Parses and validates an experiment's `vary`, `measure`, `curve` and `series` lines.
 
 use super::{Curve, Experiment, Measure, Parameter, Series, Setting, formula, quantity, rounded};
-use crate::protocol::options::OptionValue;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::grammar::local_option;
 use crate::scenario::number::count;
@@ -11,6 +10,7 @@ use crate::scenario::statement::Statement;
 use crate::scenario::token::{TokenReader, split_again};
 use crate::scenario::word::{Word, unknown};
 use crate::session::Session;
+use quorarium_engine::protocol::options::OptionValue;
 use std::ops::RangeInclusive;
 
 /// The maximum number of statements, because each one is read once for every point.

@@ -1,17 +1,17 @@
 //! One run of an experiment: its scenario, and the actions that measure it.
 
 use super::{Experiment, Measure, Parameter, Setting, formula, millis, rounded};
-use crate::language::in_english;
 use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
 use crate::scenario::parse::parse_statement;
 use crate::scenario::phrase::Members;
-use crate::scenario::statement::AnnotationKind;
 use crate::scenario::statement::{Line, Scenario, Statement};
 use crate::session::Session;
 use crate::session::opening::setup::after_setup;
 use crate::session::warnings::{before_running, inputs::Inputs};
-use crate::sim::load;
-use crate::sim::world::World;
+use quorarium_engine::sim::history::AnnotationKind;
+use quorarium_engine::sim::load;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::in_english;
 
 /// The minimum number of writes that are measured under load. Half as many come first as a warm-up, to fill the queues.
 const WRITES: u64 = 2_048;

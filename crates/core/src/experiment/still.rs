@@ -2,10 +2,10 @@
 
 use super::measurement::Results;
 use super::{Experiment, figure};
-use crate::language::{lookup, tr};
 use crate::live::style_sheets;
 use crate::render::Frame;
 use crate::render::stills::flow::{Flow, MARGIN, MUTED, SMALL};
+use quorarium_engine::translation::{lookup, tr};
 
 const STYLE: &str = style_sheets!("experiment-pictures.css");
 

@@ -4,12 +4,12 @@ mod drawing;
 
 use super::run::Run;
 use super::{figure, millis};
-use crate::language::tr;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::time::Micros;
 use crate::session::Session;
-use crate::sim::event::{Cause, EventKind};
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::sim::event::{Cause, EventKind};
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::tr;
 
 /// A message from one node to another, or an fsync if both nodes are the same. Times are in milliseconds since the request.
 #[derive(Clone, Copy, Debug, PartialEq)]

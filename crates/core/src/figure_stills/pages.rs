@@ -11,11 +11,11 @@ use crate::find::undecided::Undecided;
 use crate::find::{self, Case};
 use crate::link::{Kind, Query};
 use crate::practice::{self, families, find_family};
-use crate::protocol::time::Micros;
 use crate::render::charts::fleet;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::word::unknown;
 use crate::session::running::fleet::{FleetSession, presets::PRESETS};
+use quorarium_engine::protocol::time::Micros;
 
 /// The number of steps that the adversary's run continues for, if no step is wanted. That is about ten proposals.
 const ADVERSARY_STEPS: usize = 118;
@@ -107,7 +107,7 @@ fn instant(wanted: &Wanted, end: Micros) -> Result<Micros, String> {
 fn multi_raft(text: &str, query: &Query, wanted: &Wanted) -> Result<Drawn, String> {
     let session = FleetSession::run(text, None).map_err(complaint)?;
     if let Some(name) = query.get("range").map(|range| range.raw()) {
-        let range = crate::fleet::descriptor::RangeId::parse(name);
+        let range = quorarium_engine::fleet::descriptor::RangeId::parse(name);
         let range = range.ok_or_else(|| {
             format!("\"{name}\" is not a range: ranges are named r1, r2 and so on")
         })?;

@@ -1,13 +1,11 @@
 //! A counterexample step by step, next to the same schedule with the rule on.
 
 use super::Case;
-use crate::language::tr;
-use crate::protocol::epoch::Epoch;
-use crate::protocol::inspect::Glyph;
-use crate::render::layouts::stage::{self, Seen, StageParams};
+use crate::render::layouts::stage;
 use crate::render::parts::layout::Beside;
 use crate::render::parts::node::{kind_of, outline};
 use crate::render::parts::pen::PixelPen;
+use crate::render::parts::viewpoint::{Seen, StageParams};
 use crate::render::{Frame, Shape};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse;
@@ -16,9 +14,12 @@ use crate::session::Session;
 use crate::session::opening::open::open_scenario;
 use crate::session::opening::setup;
 use crate::session::showing::scene::{MessageScene, Scene};
-use crate::sim::event::EventKind;
-use crate::sim::swarm::Failure;
-use crate::sim::trace::{Sentence, TraceLine};
+use quorarium_engine::protocol::epoch::Epoch;
+use quorarium_engine::protocol::inspect::Glyph;
+use quorarium_engine::sim::event::EventKind;
+use quorarium_engine::sim::swarm::Failure;
+use quorarium_engine::sim::trace::{Sentence, TraceLine};
+use quorarium_engine::translation::tr;
 
 /// The most steps that a diagram shows in a row. It folds the middle of a longer sequence.
 const SHOWN_MAX: usize = 18;

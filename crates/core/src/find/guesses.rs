@@ -2,11 +2,11 @@
 
 use super::Case;
 use crate::catalog::about;
-use crate::protocol::profile::Workload;
 use crate::scenario::parse::parse_statement;
 use crate::session::opening::open::open_scenario;
-use crate::sim::swarm::Failure;
-use crate::sim::world::World;
+use quorarium_engine::protocol::profile::Workload;
+use quorarium_engine::sim::swarm::Failure;
+use quorarium_engine::sim::world::World;
 
 /// What a counterexample says about a guess.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -13,20 +13,20 @@ mod walk;
 
 use super::reach::Schedule;
 use super::reach::bounds::Stated;
-use crate::protocol::cluster::NodeSet;
-use crate::protocol::profile::Workload;
-use crate::protocol::rule::Rule;
 use crate::random::Random;
 use crate::scenario::condition::Condition;
 use crate::scenario::vocabulary::NEXT_LEADER;
 use crate::session::Session;
 use crate::session::running::explore::Goals;
-use crate::sim::action::Action;
-use crate::sim::load::ENTRY_COST;
-use crate::sim::swarm::Failure;
-use crate::sim::world::World;
 use hints::Hints;
 use moves::Style;
+use quorarium_engine::protocol::cluster::NodeSet;
+use quorarium_engine::protocol::profile::Workload;
+use quorarium_engine::protocol::rule::Rule;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::load::ENTRY_COST;
+use quorarium_engine::sim::swarm::Failure;
+use quorarium_engine::sim::world::World;
 use score::{REACHED, Score};
 use walk::Walk;
 

@@ -12,19 +12,19 @@ mod need;
 mod tests;
 
 use super::search::LIMITS;
-use crate::protocol::theory::Theory;
-use crate::protocols::theory;
 use crate::scenario::condition::Condition;
 use crate::session::Session;
 use crate::session::exporting::swarm_export::moves;
 use crate::session::opening::open::open_scenario;
 use crate::session::running::explore::Goals;
-use crate::sim::action::Action;
-use crate::sim::explore::{
+use need::Needs;
+use quorarium_engine::protocol::theory::Theory;
+use quorarium_engine::protocols::theory;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::explore::{
     self, Aim, End, Footprint, Guided, Limits, Need, Question, Search, Watch,
 };
-use crate::sim::world::World;
-use need::Needs;
+use quorarium_engine::sim::world::World;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 

@@ -3,18 +3,18 @@
 
 use super::Case;
 use super::counterexample::failure_step;
-use crate::protocol::command::Operation;
-use crate::protocol::erased::AnyProtocol;
-use crate::protocol::profile::Workload;
-use crate::protocol::theory::Theory;
-use crate::protocols::theory;
 use crate::session::exporting::swarm_export;
 use crate::session::opening::open::open_scenario;
-use crate::sim::action::Action;
-use crate::sim::explore::{self, Bounds, End, Limits, Question, Search, VALUES};
-use crate::sim::swarm::shrink::{Shrinker, ShrunkRun};
-use crate::sim::swarm::{self, Failure, SwarmOptions};
-use crate::sim::world::World;
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::protocol::profile::Workload;
+use quorarium_engine::protocol::theory::Theory;
+use quorarium_engine::protocols::theory;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::explore::{self, Bounds, End, Limits, Question, Search, VALUES};
+use quorarium_engine::sim::swarm::shrink::{Shrinker, ShrunkRun};
+use quorarium_engine::sim::swarm::{self, Failure, SwarmOptions};
+use quorarium_engine::sim::world::World;
 use serde::{Deserialize, Serialize};
 
 /// The number of events after which the swarm gives up.

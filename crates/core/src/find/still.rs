@@ -5,13 +5,13 @@ mod diagram;
 use super::Case;
 use super::counterexample::Counterexample;
 use super::undecided::Undecided;
-use crate::language::{lookup, tr};
 use crate::live::style_sheets;
 use crate::render::Frame;
 use crate::render::charts::undecided;
 use crate::render::stills::flow::{BODY, Flow, MUTED, STRONG, TITLE};
 use crate::session::explaining::sources::source_name;
-use crate::sim::explore::VALUES;
+use quorarium_engine::sim::explore::VALUES;
+use quorarium_engine::translation::{lookup, tr};
 
 const STYLE: &str = style_sheets!("find-pictures.css");
 

@@ -2,19 +2,19 @@
 
 mod moves;
 
-use crate::language::tr;
-use crate::protocol::command::Operation;
-use crate::protocol::epoch::Epoch;
 use crate::render::charts::undecided::Mark;
 use crate::session::exporting::swarm_export;
 use crate::session::opening::open::open_scenario;
 use crate::session::showing::scene::{Scene, scene};
-use crate::sim::action::Action;
-use crate::sim::adversary::{self, Future};
-use crate::sim::explore::VALUES;
-use crate::sim::trace::TraceLine;
-use crate::sim::world::World;
 use moves::{Choice, Move};
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::protocol::epoch::Epoch;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::adversary::{self, Future};
+use quorarium_engine::sim::explore::VALUES;
+use quorarium_engine::sim::trace::TraceLine;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::tr;
 use std::collections::VecDeque;
 
 /// The name of the protocol that runs.

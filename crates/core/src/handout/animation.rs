@@ -3,14 +3,14 @@
 use super::Kind;
 use super::images::Images;
 use super::picture::{assemble, describe};
-use crate::language::tr;
-use crate::protocol::time::Micros;
 use crate::render::layouts::description::Assembled;
 use crate::render::markup::flip_book::FlipBook;
 use crate::render::stills::flow::MUTED;
 use crate::render::{Frame, Shape};
 use crate::session::pacing::traffic::{Tempo, Traffic};
 use crate::session::pacing::watching::{reading_ms, skipped_in_story};
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::tr;
 use std::ops::Range;
 
 /// The time from one frame to the next, in milliseconds.

@@ -2,17 +2,15 @@
 
 use super::picture::{assemble, describe, has_history_below, history};
 use super::{Entry, Kind, entries};
-use crate::language::tr;
 use crate::live::{current_styles, style_sheets};
-use crate::protocol::time::Micros;
 use crate::render::layouts::description::Assembled;
 use crate::render::layouts::plain;
 use crate::render::layouts::space_time::{self, Arrangement};
-use crate::render::layouts::stage::{Seen, StageParams};
 use crate::render::markup::stylesheet::{Theme, stylesheet};
 use crate::render::markup::svg::Canvas;
 use crate::render::parts::layout::Beside;
 use crate::render::parts::message::Flights;
+use crate::render::parts::viewpoint::{Seen, StageParams};
 use crate::render::stills::flow::{HEADLINE, MARGIN, SMALL, TITLE, TextStyle, paragraph_start};
 use crate::render::stills::still;
 use crate::render::{Form, Frame, Point, Shape, px};
@@ -20,6 +18,8 @@ use crate::scenario::drawing::PictureKind;
 use crate::session::Session;
 use crate::session::pacing::traffic::Trip;
 use crate::session::past::bookmark::Bookmark;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::tr;
 use std::ops::Range;
 
 /// The default width of a slide, in pixels.

@@ -3,7 +3,7 @@
 //! In a row such as `"{me} keeps {command}." = "{me} behält {command}."`, a placeholder matches a phrase that has its own row, a
 //! name, a number or a command. It matches nothing else, so that no sentence is half English.
 
-use crate::protocol::headline::capitalised;
+use quorarium_engine::protocol::headline::capitalised;
 use std::collections::BTreeMap;
 
 /// The most levels of phrases inside phrases; a list has one for each element.

@@ -19,7 +19,7 @@ use crate::experiment::Experiment;
 use crate::experiment::measurement::Measurement;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
-use crate::session::Simulation;
+use crate::session::running::simulation::Simulation;
 use exercises::Tested;
 use pictures::Pictures;
 use std::cell::LazyCell;

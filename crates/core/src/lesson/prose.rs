@@ -1,12 +1,12 @@
 //! Prose as data: paragraphs, the targets that their words point at, and the values that are filled in.
 
-use crate::language::displayed;
-use crate::protocol::value::{Value, grouped};
 use crate::render::parts::target::Target;
 use crate::scenario::condition::Expr;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::evaluate::Facts;
 use crate::session::showing::scene::{MessageEnd, MessageScene, Scene};
+use quorarium_engine::protocol::value::{Value, grouped};
+use quorarium_engine::translation::displayed;
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize};
 use std::cell::Cell;

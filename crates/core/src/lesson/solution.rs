@@ -7,10 +7,11 @@ use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::{first_word, parse};
 use crate::scenario::phrase::{MessageVerb, NodeVerb};
-use crate::scenario::statement::{AnnotationKind, Place, Statement};
-use crate::session::Simulation;
+use crate::scenario::statement::{Place, Statement};
 use crate::session::opening::open::STEPS_MAX;
+use crate::session::running::simulation::Simulation;
 use crate::text::normalize;
+use quorarium_engine::sim::history::AnnotationKind;
 use std::rc::Rc;
 
 /// A solution file, before it is graded.

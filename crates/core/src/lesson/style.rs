@@ -3,7 +3,8 @@
 //! Today's lessons have an `overview` block with settings, which compile to a [`Layout`]. Earlier ones have an `overview` without
 //! settings, a `column` block, which is a layout alone, or neither. Only this file and the compiler may tell them apart.
 
-use super::{Block, Detail, Lesson, Overview, Part};
+use super::overview::Overview;
+use super::{Block, Detail, Lesson, Part};
 use crate::render::layouts::description::Description;
 use crate::render::layouts::plain::renamed;
 use serde::{Deserialize, Serialize};

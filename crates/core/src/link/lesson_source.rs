@@ -2,7 +2,7 @@
 
 use super::query::percent_encode;
 use super::{Query, quotable};
-use crate::language::tr;
+use quorarium_engine::translation::tr;
 
 /// The address of the built-in course's folder.
 pub const FOLDER: &str = "./lessons";

@@ -7,8 +7,8 @@ pub use repair::repaired;
 use super::quotable;
 use super::ready::ReadyLab;
 use crate::catalog::find_protocol;
-use crate::language::tr;
 use crate::reference_pages::{GLOSSARY, ReferencePage};
+use quorarium_engine::translation::tr;
 
 /// A page.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,12 +1,12 @@
 //! The figure of a problem as shapes, and in words for readers who cannot see it.
 
 use super::problem::{Figure, LogRow, Node, Operation, Side};
-use crate::language::tr;
-use crate::protocol::epoch::Epoch;
 use crate::render::parts::font::Font;
 use crate::render::parts::pen::PixelPen;
 use crate::render::stills::flow::{Flow, MUTED};
 use crate::render::{Form, hue};
+use quorarium_engine::protocol::epoch::Epoch;
+use quorarium_engine::translation::tr;
 
 /// The fonts of a name, and of other words.
 const NAME: Font = Font::inter(160, 650);

@@ -5,7 +5,7 @@ mod linearizability;
 mod partition;
 
 use super::{Family, Group};
-use crate::language::msg;
+use quorarium_engine::translation::msg;
 
 pub(super) static FAMILIES: &[Family] = &[
     Family {

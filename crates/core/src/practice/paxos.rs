@@ -6,7 +6,7 @@ mod propose;
 mod run;
 
 use super::{Family, Group};
-use crate::language::msg;
+use quorarium_engine::translation::msg;
 
 pub(super) static FAMILIES: &[Family] = &[
     Family {

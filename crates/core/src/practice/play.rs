@@ -2,12 +2,12 @@
 //! answer's "Show me", so the two cannot disagree.
 
 use super::problem::Reason;
-use crate::protocol::invariant;
-use crate::protocol::rule::Rule;
-use crate::protocol::value::Value;
 use crate::scenario::parse::parse_statement;
 use crate::session::Session;
 use crate::session::reporting::runner::end_of_scenario;
+use quorarium_engine::protocol::invariant;
+use quorarium_engine::protocol::rule::Rule;
+use quorarium_engine::protocol::value::Value;
 
 /// A run and its text so far.
 pub(super) struct Play {

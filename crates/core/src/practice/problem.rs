@@ -1,7 +1,7 @@
 //! A practice problem as plain data, which the page and the worksheet both draw.
 
-use crate::language::tr;
-use crate::protocol::rule::Rule;
+use quorarium_engine::protocol::rule::Rule;
+use quorarium_engine::translation::tr;
 use serde::Serialize;
 
 /// A question about one figure, with one or more multiple-choice parts.

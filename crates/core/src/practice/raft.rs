@@ -9,7 +9,7 @@ mod overwrite;
 mod possible;
 
 use super::{Family, Group};
-use crate::language::msg;
+use quorarium_engine::translation::msg;
 
 pub(super) static FAMILIES: &[Family] = &[
     Family {

@@ -4,7 +4,7 @@ mod recovery;
 mod run;
 
 use super::{Family, Group};
-use crate::language::msg;
+use quorarium_engine::translation::msg;
 
 pub(super) static FAMILIES: &[Family] = &[Family {
     id: "commit-recovery",

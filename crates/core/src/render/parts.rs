@@ -24,5 +24,5 @@ pub(super) mod table;
 pub(crate) mod tally;
 pub mod target;
 pub(super) mod values;
-pub(super) mod viewpoint;
+pub mod viewpoint;
 pub(super) mod votes;

@@ -3,7 +3,7 @@
 use super::spelling::command::{ambiguity, is_respelled};
 use super::token::{has_no_boundary, in_quotes, is_one_word};
 use super::word::{Word, check_name};
-use crate::protocol::command::Operation;
+use quorarium_engine::protocol::command::Operation;
 use std::fmt;
 use std::str::FromStr;
 

@@ -3,8 +3,8 @@
 use super::spelling;
 use super::token::{Token, TokenKind, TokenReader, in_quotes, is_part_of_a_name, split};
 use super::word::{Word, did_you_mean, worded};
-use crate::protocol::value::Value;
 use crate::scenario::diagnostic::Diagnostic;
+use quorarium_engine::protocol::value::Value;
 use std::fmt;
 use std::str::FromStr;
 

@@ -3,9 +3,10 @@
 use super::diagnostic::Diagnostic;
 use super::picture_parts::{Part, Parts};
 use super::spelling::lowercase;
-use super::statement::{AnnotationKind, Scenario, Statement};
+use super::statement::{Scenario, Statement};
 use super::token::{self, TokenReader, opens_quote};
 use super::word::{Word, node_name};
+use quorarium_engine::sim::history::AnnotationKind;
 use std::collections::BTreeMap;
 use std::fmt;
 

@@ -6,12 +6,12 @@ use super::spelling::quantity;
 use super::values;
 use super::vocabulary::{has_own_words, is_role_alias, unknown_path, unknown_variable};
 use super::word::worded;
-use crate::protocol::deferred::Deferred;
-use crate::protocol::domain::Domain;
-use crate::protocol::time::Micros;
-use crate::protocol::value::Value;
-use crate::protocol::variables::Variables;
 use crate::text::closing_quotes;
+use quorarium_engine::protocol::deferred::Deferred;
+use quorarium_engine::protocol::domain::Domain;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::protocol::variables::Variables;
 use std::borrow::Cow;
 
 /// The facts that a condition can ask for; nodes are counted from 0 in the order of `names`.

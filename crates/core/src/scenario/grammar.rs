@@ -13,13 +13,12 @@ use super::phrase::{
     Answer, CheckVerb, GivenValue, Joins, Link, LinkEnd, LocalOption, NodeVerb, Selector,
 };
 use super::spelling::given::is_entry;
-use super::statement::ALL;
-use super::statement::{KUBECTL, MACHINE, RECIPE, Statement};
+use super::statement::{ALL, KUBECTL, MACHINE, RECIPE, Statement};
 use super::token::{Token, TokenKind, TokenReader, is_part_of_a_name};
 use super::word::declared::hint;
 use super::word::{Mode, Switch, Word, did_you_mean, is_like_a_node, node_name, protocol_name};
-use crate::protocol::value::COUNTER_MAX;
 use crate::scenario::diagnostic::Diagnostic;
+use quorarium_engine::protocol::value::COUNTER_MAX;
 
 /// The statement that these words are.
 pub(super) fn statement(tokens: &[Token]) -> Result<Statement, Diagnostic> {

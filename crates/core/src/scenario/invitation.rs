@@ -2,8 +2,9 @@
 
 use super::diagnostic::Diagnostic;
 use super::parse::first_word;
-use super::statement::{AnnotationKind, Place, Scenario, Statement};
+use super::statement::{Place, Scenario, Statement};
 use super::token::{self, TokenKind};
+use quorarium_engine::sim::history::AnnotationKind;
 use std::fmt;
 
 const ANY: &str = "any";

@@ -5,8 +5,8 @@
 use super::condition::{Condition, Expr, Literal, Operator, Path};
 use super::evaluate::Facts;
 use super::vocabulary::{HEARD, TIMER};
-use crate::protocol::cluster::numbered_name;
-use crate::protocol::domain::{Domain, Numbering, parse_zxid};
+use quorarium_engine::protocol::cluster::numbered_name;
+use quorarium_engine::protocol::domain::{Domain, Numbering, parse_zxid};
 
 impl Condition {
     /// The same condition with its nodes, ballots and zxids written as the variables hold them.

@@ -1,5 +1,5 @@
 //! Numbers in statements, read from a word with an error that shows the right form. The values of options are read
-//! where the option is defined ([`crate::protocol::options`]).
+//! where the option is defined ([`quorarium_engine::protocol::options`]).
 
 use super::word::Word;
 use crate::scenario::diagnostic::Diagnostic;

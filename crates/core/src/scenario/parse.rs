@@ -1,16 +1,15 @@
 //! Parses a scenario line by line, and reports every bad line with its position.
 
 use super::drawing::Naming;
-use super::grammar;
 use super::invitation::{self, Invitation};
-use super::pasted;
 use super::phrase::MULTI_RAFT;
-use super::statement::{AnnotationKind, Line, Place, Scenario, Statement};
+use super::statement::{Line, Place, Scenario, Statement};
 use super::subject::Subject;
 use super::unquoted::Unquoted;
-use super::{section, spelling, token};
+use super::{grammar, pasted, section, spelling, token};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::text::{is_invisible, normalize};
+use quorarium_engine::sim::history::AnnotationKind;
 
 /// The most characters in a line: room for a disk's whole log, no room for nonsense.
 pub const LINE_MAX: usize = 4_000;

@@ -11,8 +11,8 @@ use super::recovery::DiskStatement;
 use super::section::{Section, SectionKind};
 use super::token::{has_no_boundary, in_quotes};
 use super::word::{Mode, Switch, Word};
-use crate::protocol::time::Micros;
-pub use crate::sim::history::AnnotationKind;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::sim::history::AnnotationKind;
 use std::fmt;
 
 /// The client whose requests are a statement of their own.

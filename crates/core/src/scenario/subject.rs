@@ -1,7 +1,7 @@
 //! The words with which an author says what a picture is about: an entry, a message or a count.
 
-use crate::protocol::command::Operation;
-use crate::protocol::headline::CountKind;
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::protocol::headline::CountKind;
 
 /// The counts that can be a subject.
 pub(crate) const COUNTS: [&str; 7] =

@@ -2,9 +2,9 @@
 //! quotation marks.
 
 use super::word::{Word, node_name};
-use crate::protocol::time::Micros;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::text::{closing_quotes, is_invisible};
+use quorarium_engine::protocol::time::Micros;
 use std::borrow::Cow;
 
 /// The kinds of tokens.

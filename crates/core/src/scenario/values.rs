@@ -3,7 +3,7 @@
 use super::condition::{Expr, Operator, PathSegment};
 use super::spelling::command::assignment;
 use super::word::did_you_mean;
-use crate::protocol::value::Value;
+use quorarium_engine::protocol::value::Value;
 use std::cmp::Ordering;
 use std::fmt::Display;
 

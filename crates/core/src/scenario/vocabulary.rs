@@ -8,9 +8,9 @@ use super::parse::{first_word, parse_line};
 use super::section;
 use super::statement::{KUBECTL, LEADER, Scenario, Statement};
 use super::word::{did_you_mean, unknown};
-use crate::protocol::cluster::numbered_name;
-use crate::protocol::domain::{Domain, Numbering};
-use crate::protocol::value::Value;
+use quorarium_engine::protocol::cluster::numbered_name;
+use quorarium_engine::protocol::domain::{Domain, Numbering};
+use quorarium_engine::protocol::value::Value;
 
 /// Two roles, each under its usual name and under ZooKeeper's. Conditions accept both names on every protocol with that role.
 pub(crate) const ROLE_ALIASES: [(&str, &str); 2] =

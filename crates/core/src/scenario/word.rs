@@ -5,8 +5,8 @@ pub(super) use crate::catalog::words as declared;
 
 use super::statement::LEADER;
 use super::token;
-use crate::protocol::cluster::numbered_name;
 use crate::scenario::diagnostic::Diagnostic;
+use quorarium_engine::protocol::cluster::numbered_name;
 use std::cmp::Ordering;
 use std::fmt;
 use std::hash::{Hash, Hasher};
@@ -198,7 +198,7 @@ pub fn check_name(text: &str) -> Result<(), String> {
             "\"{text}\" is not a valid name: use up to {NAME_MAX} letters and digits"
         ));
     }
-    let like_a_duration = text.parse::<crate::protocol::time::Micros>().is_ok();
+    let like_a_duration = text.parse::<quorarium_engine::protocol::time::Micros>().is_ok();
     if like_a_duration || !text.chars().any(char::is_alphabetic) {
         return Err(format!(
             "\"{text}\" is not a valid name, because it looks like a number or a duration"

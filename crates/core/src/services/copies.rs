@@ -1,9 +1,9 @@
 //! Each server's copy of a service's data, in terms that fit both znodes and keys, and what the clients know about that data.
 
-use crate::language::tr;
-use crate::protocol::cluster::{Cluster, NodeId};
-use crate::protocol::outcome::Outcome;
-use crate::protocol::time::Micros;
+use quorarium_engine::protocol::cluster::{Cluster, NodeId};
+use quorarium_engine::protocol::outcome::Outcome;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::tr;
 use std::rc::Rc;
 
 #[derive(Default)]

@@ -4,33 +4,33 @@
 //! applied entries and replies. To the protocol's invariants, a program looks like a server that never joined and is down.
 
 use super::contract::{Nodes, Outbox, Present, Service};
-use crate::protocol::cluster::{ClientId, Cluster, NodeId, NodeSet};
-use crate::protocol::command::{CallId, Command, Operation, Origin};
-use crate::protocol::consequence::Consequence;
-use crate::protocol::epoch::Epoch;
-use crate::protocol::erased::{
+use quorarium_engine::protocol::cluster::{ClientId, Cluster, NodeId, NodeSet};
+use quorarium_engine::protocol::command::{CallId, Command, Operation, Origin};
+use quorarium_engine::protocol::consequence::Consequence;
+use quorarium_engine::protocol::epoch::Epoch;
+use quorarium_engine::protocol::erased::{
     AnyGhost, AnyMessage, AnyNode, AnyProtocol, AnyStable, Input, Step, TimerNames, Witness,
 };
-use crate::protocol::given::Stated;
-use crate::protocol::headline::{Count, HeadlineFacts};
-use crate::protocol::inspect::{BallotRow, Glyph, Inspect, LogCell, NodeView};
-use crate::protocol::invariant::Invariant;
-use crate::protocol::key_moment::{KeyMoment, LastStep};
-use crate::protocol::membership::{Configuration, Membership};
-use crate::protocol::options::Settings;
-use crate::protocol::outbox::Effect;
-use crate::protocol::outcome::Outcome;
-use crate::protocol::profile::Profile;
-use crate::protocol::recovery::Recovery;
-use crate::protocol::rule::Rule;
-use crate::protocol::service::{AnyService, Payload};
-use crate::protocol::snapshot::Record;
-use crate::protocol::time::Micros;
-use crate::protocol::value::Value;
-use crate::protocol::variables::Variables;
-use crate::protocol::waiting::{Focus, Round, Task};
-use crate::protocol::{Message, NodeStatus, Timer};
-use crate::protocols::all_protocols;
+use quorarium_engine::protocol::given::Stated;
+use quorarium_engine::protocol::headline::{Count, HeadlineFacts};
+use quorarium_engine::protocol::inspect::{BallotRow, Glyph, Inspect, LogCell, NodeView};
+use quorarium_engine::protocol::invariant::Invariant;
+use quorarium_engine::protocol::key_moment::{KeyMoment, LastStep};
+use quorarium_engine::protocol::membership::{Configuration, Membership};
+use quorarium_engine::protocol::options::Settings;
+use quorarium_engine::protocol::outbox::Effect;
+use quorarium_engine::protocol::outcome::Outcome;
+use quorarium_engine::protocol::profile::Profile;
+use quorarium_engine::protocol::recovery::Recovery;
+use quorarium_engine::protocol::rule::Rule;
+use quorarium_engine::protocol::service::{AnyService, Payload};
+use quorarium_engine::protocol::snapshot::Record;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::protocol::variables::Variables;
+use quorarium_engine::protocol::waiting::{Focus, Round, Task};
+use quorarium_engine::protocol::{Message, NodeStatus, Timer};
+use quorarium_engine::protocols::all_protocols;
 use std::any::Any;
 use std::marker::PhantomData;
 use std::rc::Rc;

@@ -7,8 +7,8 @@ use super::etcd::command::{self as etcd, Keys};
 use super::recipe;
 use super::zookeeper::command::{self as zookeeper, Read};
 use super::zookeeper::parse::Command;
-use crate::protocol::command::{Operation, Reply};
-use crate::protocol::value::Value;
+use quorarium_engine::protocol::command::{Operation, Reply};
+use quorarium_engine::protocol::value::Value;
 
 /// What a call means for the registers.
 pub enum Access {

@@ -1,6 +1,6 @@
 //! Splits a line into words as a POSIX shell or zkCli does, and quotes words so that they are read back.
 
-use crate::language::tr;
+use quorarium_engine::translation::tr;
 
 /// Precedes a character that a shell would interpret, such as `$` or `|`. No shell runs here, so the reader of a line
 /// rejects a word with this mark unless it ignores that word anyway.

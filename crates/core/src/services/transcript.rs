@@ -3,8 +3,8 @@
 //! The transcript is part of the client's state, so it is correct at every step of every branch, and it is lost when the
 //! client crashes. It is not a variable, so it has no effect on fingerprints.
 
-use crate::protocol::service::Instruction;
-use crate::protocol::shared_vec::SharedVec;
+use quorarium_engine::protocol::service::Instruction;
+use quorarium_engine::protocol::shared_vec::SharedVec;
 use std::any::Any;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;

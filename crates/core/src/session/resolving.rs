@@ -6,6 +6,6 @@ pub mod facts;
 pub(super) mod lie;
 pub mod moves;
 pub(super) mod recovery;
-pub(super) mod resolve;
+pub(crate) mod resolve;
 pub(super) mod tell;
 pub(super) mod typed_words;

@@ -10,6 +10,6 @@ pub mod fleet;
 pub(super) mod perform;
 pub(super) mod rehearsal;
 pub(super) mod rejections;
-pub(super) mod simulation;
+pub mod simulation;
 mod turn;
 pub(super) mod wait;

@@ -2,9 +2,9 @@
 //! printed page lists the answers at its end instead.
 
 use super::prose::{Writer, verbatim};
-use crate::language::tr;
 use crate::lesson::Do;
 use crate::lesson::player::{Outcome, Question, statements};
+use quorarium_engine::translation::tr;
 
 /// The exercises of a page so far.
 #[derive(Default)]

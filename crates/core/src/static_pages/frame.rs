@@ -1,10 +1,11 @@
 //! What all static pages share: their addresses, their head and header, and their style sheet.
 
 use super::File;
-use crate::language::{ENGLISH, tr};
+use crate::language::ENGLISH;
 use crate::live::style_sheets;
 use crate::render::markup::stylesheet;
 use crate::text::escaped;
+use quorarium_engine::translation::tr;
 
 pub const STYLE: &str = "style.css";
 pub const REFERENCE_STYLE: &str = "reference.css";

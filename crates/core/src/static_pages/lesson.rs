@@ -7,7 +7,7 @@ use super::passages::{self, Passages};
 use super::prose::{Writer, term_id};
 use super::steps::{self, Step, is_drawn};
 use super::{File, preview, slider, summaries};
-use crate::language::{ENGLISH, LANGUAGES, lookup, tr};
+use crate::language::{ENGLISH, LANGUAGES};
 use crate::lesson::Block;
 use crate::lesson::compile::Source;
 use crate::lesson::course::{self, headword};
@@ -19,6 +19,7 @@ use crate::practice::topics::taught_in;
 use crate::reference_pages::ReferencePage;
 use crate::session::explaining::sources::source_name;
 use crate::text::escaped;
+use quorarium_engine::translation::{lookup, tr};
 use std::rc::Rc;
 
 /// The page of a lesson or of its translation, and the pictures that it loads. `translations` are the original's.

@@ -6,12 +6,10 @@ use crate::compare::{self, Comparison, find_comparison};
 use crate::experiment::measurement::Measurement;
 use crate::experiment::strip::Strip;
 use crate::experiment::{self, Experiment};
-use crate::language::tr;
 use crate::lesson::Detail;
 use crate::lesson::player::{Pending, Player};
 use crate::link::View;
 use crate::live::current_styles;
-use crate::protocol::invariant;
 use crate::render::charts::client_history;
 use crate::render::charts::diagram::Diagram;
 use crate::render::charts::fleet::{self, Moment};
@@ -26,11 +24,14 @@ use crate::render::stills::still;
 use crate::render::{Frame, Shape};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::drawing::PictureKind;
+use crate::session::Session;
 use crate::session::past::client_history::ClientHistory;
 use crate::session::running::fleet::FleetSession;
+use crate::session::running::simulation::Simulation;
 use crate::session::showing::scene::Scene;
-use crate::session::{Session, Simulation};
 use crate::text::escaped;
+use quorarium_engine::protocol::invariant;
+use quorarium_engine::translation::tr;
 
 /// The two sizes, each with its class in static-pages.css. The wide one is about as wide as the live lesson's stage.
 const SIZES: [(&str, Frame); 2] =

@@ -1,10 +1,10 @@
 //! Writes a slider as a table of its values and their readings.
 
 use super::prose::Writer;
-use crate::language::tr;
 use crate::lesson::Slider;
 use crate::lesson::player::{PlayError, Player};
 use crate::text::escaped;
+use quorarium_engine::translation::tr;
 use std::rc::Rc;
 
 /// The table of the slider in a part. Its values run on a session of their own, so that the later parts are not affected.

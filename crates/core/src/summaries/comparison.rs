@@ -4,9 +4,9 @@ use super::built::Built;
 use super::steps::{Evidence, Runs};
 use super::summary::{protocol, rule};
 use super::{article, sentences};
-use crate::protocol::erased::AnyProtocol;
-use crate::protocol::rule::Rule;
 use crate::text::escaped;
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::protocol::rule::Rule;
 use serde::Deserialize;
 
 /// The contents of the table's file.

@@ -1,10 +1,10 @@
 //! The glossary: every term that a lesson defines, with its senses and the lessons that teach it.
 
 use super::{article, sentences};
-use crate::language::{lookup, tr};
 use crate::lesson::course::{TAUGHT, TERMS, headword, lessons};
 use crate::reference_pages::GLOSSARY;
 use crate::text::escaped;
+use quorarium_engine::translation::{lookup, tr};
 
 /// A sentence that begins with "In" and one of these names starts a new sense of a term.
 const CONTEXTS: [&str; 7] =

@@ -5,11 +5,11 @@ use crate::link::{Link, Source};
 use crate::presets;
 use crate::reference_pages::ReferencePage;
 use crate::session::reporting::runner::end_of_scenario;
-use crate::sim::event::EventKind;
-use crate::sim::network::Body;
-use crate::sim::trace::TraceLine;
-use crate::sim::world::World;
-use crate::sim::world::queries::{NodeVariable, fields};
+use quorarium_engine::sim::event::EventKind;
+use quorarium_engine::sim::network::Body;
+use quorarium_engine::sim::trace::TraceLine;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::sim::world::queries::{NodeVariable, fields};
 use std::collections::BTreeMap;
 
 /// What a step has to show. It must meet every condition that is given.

@@ -5,11 +5,11 @@ use super::article;
 use super::built::Built;
 use super::steps::{Evidence, Runs};
 use crate::catalog::find_protocol;
-use crate::protocol::erased::AnyProtocol;
-use crate::protocol::invariant;
-use crate::protocol::rule::Rule;
 use crate::reference_pages::ReferencePage;
 use crate::text::escaped;
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::protocol::invariant;
+use quorarium_engine::protocol::rule::Rule;
 use serde::Deserialize;
 
 /// The contents of a summary's file.

@@ -2,7 +2,7 @@
 
 use super::Trace;
 use super::telling::plain;
-use crate::wording::plural;
+use quorarium_engine::wording::plural;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 

@@ -8,7 +8,7 @@ use super::{
     At, Claim, Findings, Trace, applies, commits, elections, logs, observations, retention,
 };
 use crate::PUBLIC_URL;
-use crate::wording::plural;
+use quorarium_engine::wording::plural;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 

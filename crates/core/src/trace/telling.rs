@@ -1,9 +1,9 @@
 //! Puts the events of a trace into words.
 
 use super::{At, Call, Claim, Kind, Trace, What};
-use crate::language::in_english;
 use crate::text::is_invisible;
-use crate::wording::{and_list, plural};
+use quorarium_engine::translation::in_english;
+use quorarium_engine::wording::{and_list, plural};
 use serde_json::{Map, Value};
 use std::collections::BTreeSet;
 

@@ -2,9 +2,9 @@
 
 use super::recipes::Recipe;
 use super::{DECK, Snippet, Spec, Tool, attributes, book_setup, folder, for_slide, script_tag};
-use quorarium_core::language::tr;
 use quorarium_core::link::figure::{self, OPTION, RestingStop};
 use quorarium_core::text::escaped;
+use quorarium_engine::translation::tr;
 
 /// The parameters that a figure can state, or does not need, once it has its text.
 const EXPRESSIBLE: [&str; 5] = ["s", "f", "k", "v", RestingStop::PARAMETER];

@@ -2,7 +2,7 @@
 //! manual's the same.
 
 use super::Tool;
-use quorarium_core::language::{lookup, msg, tr};
+use quorarium_engine::translation::{lookup, msg, tr};
 
 /// In a recipe's code, this stands for the address of the script.
 const SCRIPT: &str = "SCRIPT";

@@ -4,10 +4,10 @@ use super::{Adversary, Command, Tries};
 use crate::web::find::diagram::figure;
 use quorarium_core::find::counterexample::Figure;
 use quorarium_core::find::undecided::Hand;
-use quorarium_core::language::tr;
-use quorarium_core::protocol::value::grouped;
-use quorarium_core::session::scene::{MessageEnd, MessageScene, NodeScene};
-use quorarium_core::sim::adversary;
+use quorarium_core::session::showing::scene::{MessageEnd, MessageScene, NodeScene};
+use quorarium_engine::protocol::value::grouped;
+use quorarium_engine::sim::adversary;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// The number of bars in the histogram, and the steps that each covers. The last bar also counts all longer runs.

@@ -9,13 +9,13 @@ use crate::web::lab::view::pinning::{self, Anchor};
 use crate::web::lab::view::stroke::Cut;
 use crate::web::lab::view::stroke::guide::Guide;
 use crate::web::lab::view::{cut_label, tags};
-use quorarium_core::language::lookup;
 use quorarium_core::live::style_sheets;
 use quorarium_core::render::Point;
-use quorarium_core::render::description::Description;
-use quorarium_core::render::target::Target;
+use quorarium_core::render::layouts::description::Description;
+use quorarium_core::render::parts::target::Target;
 use quorarium_core::session::Session;
-use quorarium_core::session::why_not::{Span, WhatIf, Wording};
+use quorarium_core::session::explaining::why_not::{Span, WhatIf, Wording};
+use quorarium_engine::translation::lookup;
 use web_sys::{Event, HtmlElement};
 use yew::prelude::*;
 

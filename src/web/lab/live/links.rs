@@ -6,20 +6,21 @@ use crate::web::browser::{deployment, files, location, set_theme};
 use crate::web::lab::state::reader::moves::{later_stop, prefer_stop, rest_at, resume_what_if};
 use crate::web::lab::state::sharing::ScenarioText;
 use crate::web::lab::state::story::StoryTab;
-use crate::web::lab::state::{LabState, SEED, fresh_text};
+use crate::web::lab::state::{LabState, fresh_text};
 use crate::web::lab::view::reader;
-use crate::web::player::address::{saved_text, unpack};
-use crate::web::player::{Addressed, Keep, Remote, Snapshot};
+use crate::web::player::Remote;
+use crate::web::player::address::{Addressed, Keep, Snapshot, saved_text, unpack};
 use crate::web::storage::is_losing_texts;
 use crate::web::widgets::loader::reload_if_outdated;
 use quorarium_core::assist::check;
-use quorarium_core::catalog::is_custom;
-use quorarium_core::language::tr;
+use quorarium_core::catalog::custom::is_custom;
 use quorarium_core::link::figure::RestingStop;
 use quorarium_core::link::ready::READY_LABS;
 use quorarium_core::link::{Link, QUESTION_PARAMETERS, Query, Source, TEXT_MAX};
 use quorarium_core::scenario::drawing::PictureChoice;
 use quorarium_core::scenario::section;
+use quorarium_core::session::editing::reader::SEED;
+use quorarium_engine::translation::tr;
 
 /// The entry points of this chunk.
 #[derive(Clone, Copy)]

@@ -2,24 +2,25 @@
 
 use super::LiveLab;
 use crate::web::action::{CommonTask, Sheet, UiAction};
+use crate::web::icons;
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::sharing::LabTask;
 use crate::web::lab::view::acts::acts;
-use crate::web::lab::view::console;
 use crate::web::lab::view::named_nodes::with_marks;
 use crate::web::lab::view::status::status;
 use crate::web::lab::view::timeline::timeline;
 use crate::web::lab::view::turns::Part;
-use crate::web::lab::view::{dials, headline, run_views, words};
+use crate::web::lab::view::{console, dials, headline, run_views, words};
 use crate::web::widgets::dialog::notice;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::memo::memo;
 use crate::web::widgets::svg::Picture;
 use crate::web::widgets::transport::{Jumps, Speeds, play_button, transport};
-use quorarium_core::language::tr;
 use quorarium_core::link::View;
-use quorarium_core::render::target::Target;
-use quorarium_core::render::{Shape, stage};
+use quorarium_core::render::Shape;
+use quorarium_core::render::layouts::stage;
+use quorarium_core::render::parts::target::Target;
+use quorarium_engine::translation::tr;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -212,7 +213,7 @@ impl LabParts<'_> {
                     <aside class="whynot">
                         <h2>{ tr!("Why not switch directly?") }</h2>
                         <p>{ tr!("A quorum of the old configuration and a quorum of the new one might not overlap.") }</p>
-                        <a class="btn" href="#/lab/raft?scenario=five-at-once">{ icon(icon::PLAY) }{ tr!("Play scenario") }</a>
+                        <a class="btn" href="#/lab/raft?scenario=five-at-once">{ icon(icons::PLAY) }{ tr!("Play scenario") }</a>
                     </aside>
                 }
                 <p class="refusal" aria-hidden="true">{ &state.refusal }</p>

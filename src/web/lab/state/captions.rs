@@ -2,11 +2,11 @@
 //! moment, or else describes the last action.
 
 use super::run::LabRun;
-use quorarium_core::language::tr;
-use quorarium_core::session::scene::Scene;
-use quorarium_core::sim::event::EventKind;
-use quorarium_core::sim::trace::TraceLine;
-use quorarium_core::wording::{first_sentence, word_count};
+use quorarium_core::session::showing::scene::Scene;
+use quorarium_engine::sim::event::EventKind;
+use quorarium_engine::sim::trace::TraceLine;
+use quorarium_engine::translation::tr;
+use quorarium_engine::wording::{first_sentence, word_count};
 
 /// The shortest time that it takes to read a text, and the time for each word, in real milliseconds.
 const READING_MS: (f64, f64) = (2_000.0, 300.0);

@@ -1,8 +1,8 @@
 //! Tests of what a lab says about consequences, heartbeats, rules that are off, and leaving a scenario.
 
 use super::*;
-use quorarium_core::render::still;
-use quorarium_core::session::open::open_within;
+use quorarium_core::render::stills::still;
+use quorarium_core::session::opening::open::open_within;
 
 /// B leads term 1 and is partitioned into the minority. Both sides have a leader, and each has received a write.
 const SPLIT: &str = "cluster raft 5\nseed 7\nrun until leader != none\nrequest x=1\nrun 100ms\npartition A B | C D E\n\
@@ -65,8 +65,13 @@ fn an_overwritten_entry_pauses_playback_and_stays_marked_until_the_next_action()
         play(&mut lab);
         assert!(headline(&lab).ends_with("'s uncommitted entry is overwritten."));
         let shown = lab.run.shown.scene.clone();
-        let timeline =
-            quorarium_core::render::timeline::of(lab.run.session(), &shown, &[], false, 1_200);
+        let timeline = quorarium_core::render::layouts::timeline::of(
+            lab.run.session(),
+            &shown,
+            &[],
+            false,
+            1_200,
+        );
         assert_eq!(timeline.shapes.iter().filter(|it| it.class == "call lost").count(), 1);
         let lost = shown.consequences.lost[0].sentence();
         assert_eq!(lost, "The deleted entry x←2 can never be committed, and c1 has not been told.");
@@ -146,7 +151,7 @@ fn a_read_is_stale_exactly_if_the_history_is_not_linearizable() {
     for (before, is_stale) in [(newer, true), ("request x=2 as c3\n", false), ("", false)] {
         let lab = lab(&format!("{STALE_READ}{before}request get x as c2 to A\n"));
         let verdict = lab.run.session().linearizable(10_000);
-        assert_eq!(verdict != quorarium_core::sim::linearize::Verdict::Linearizable, is_stale);
+        assert_eq!(verdict != quorarium_engine::sim::linearize::Verdict::Linearizable, is_stale);
         assert_eq!(headline(&lab) == "c2 read a stale value.", is_stale);
         assert_eq!(lab.run.alarm().starts_with("Linearizability was violated"), is_stale);
         assert_eq!(still::figure(lab.run.session()).contains("stale: latest x is 2"), is_stale);

@@ -12,9 +12,9 @@ mod tests;
 use super::LabState;
 use quorarium_core::console::{Line, Rejection};
 use quorarium_core::link::View;
-use quorarium_core::protocol::cluster::NodeId;
-use quorarium_core::render::stage::{self, Stage};
+use quorarium_core::render::layouts::stage::{self, Stage};
 use quorarium_core::scenario::statement::RECIPE;
+use quorarium_engine::protocol::cluster::NodeId;
 
 #[derive(Default)]
 pub struct Console {

@@ -1,9 +1,9 @@
 //! Decides whether a lab shows its protocol's dials, and makes the effect of a drag visible.
 
 use super::LabState;
-use quorarium_core::language::tr;
-use quorarium_core::protocol::dials::Dial;
-use quorarium_core::protocol::profile::Workload;
+use quorarium_engine::protocol::dials::Dial;
+use quorarium_engine::protocol::profile::Workload;
+use quorarium_engine::translation::tr;
 
 impl LabState {
     /// The dials that are shown. A story has none, because its words depend on its settings, except on a lecturer's detour.

@@ -9,10 +9,10 @@ pub(crate) mod what_if;
 
 use super::LabState;
 use crate::web::action::UiAction;
-use quorarium_core::session::bookmark::{Bookmark, BranchPoint};
-use quorarium_core::session::moves::Move;
-use quorarium_core::session::why_not::{Span, WhatIf};
-use quorarium_core::sim::history::HistoryPoint;
+use quorarium_core::session::explaining::why_not::{Span, WhatIf};
+use quorarium_core::session::past::bookmark::{Bookmark, BranchPoint};
+use quorarium_core::session::resolving::moves::Move;
+use quorarium_engine::sim::history::HistoryPoint;
 
 /// Where the reader is, relative to the author's script.
 #[derive(Clone, Default)]

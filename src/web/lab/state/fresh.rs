@@ -2,9 +2,9 @@
 
 use super::LabState;
 use crate::web::action::UiAction;
-use quorarium_core::language::tr;
 use quorarium_core::link::Query;
 use quorarium_core::link::ready::ReadyLab;
+use quorarium_engine::translation::tr;
 
 /// True if an address names only a lab, and perhaps its picture.
 pub fn is_bare(query: &Query) -> bool {
@@ -90,9 +90,10 @@ impl LabState {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::web::lab::state::{SEED, fresh_text};
+    use crate::web::lab::state::fresh_text;
     use quorarium_core::link::ready::READY_LABS;
-    use quorarium_core::session::open::open_scenario;
+    use quorarium_core::session::editing::reader::SEED;
+    use quorarium_core::session::opening::open::open_scenario;
 
     fn fresh(text: &str, prepare: fn(&mut LabState)) -> LabState {
         let mut lab = LabState::new(open_scenario(text).unwrap().session);

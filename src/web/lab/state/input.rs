@@ -3,13 +3,13 @@
 use super::LabState;
 use super::run::LabRun;
 use crate::web::action::{Sheet, UiAction};
-use quorarium_core::language::tr;
-use quorarium_core::protocol::cluster::NodeSet;
-use quorarium_core::render::target::Target;
+use quorarium_core::render::parts::target::Target;
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::scenario::word::Word;
-use quorarium_core::session::scene::Scene;
-use quorarium_core::sim::history::Record;
+use quorarium_core::session::showing::scene::Scene;
+use quorarium_engine::protocol::cluster::NodeSet;
+use quorarium_engine::sim::history::Record;
+use quorarium_engine::translation::tr;
 
 /// Resolves a context-dependent action. Returns `None` if the action has no effect in the current state.
 pub fn resolve(lab: &LabState, action: UiAction) -> Option<UiAction> {

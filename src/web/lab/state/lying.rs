@@ -2,13 +2,13 @@
 //! message's menu of lies.
 
 use super::{LabState, suggestions};
-use quorarium_core::language::tr;
-use quorarium_core::protocol::cluster::NodeId;
-use quorarium_core::render::target::Target;
+use quorarium_core::render::parts::target::Target;
 use quorarium_core::scenario::phrase::NodeVerb;
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::scenario::word::Word;
-use quorarium_core::sim::world::World;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::tr;
 
 /// A Byzantine node whose next message the reader is waiting for.
 #[derive(Clone, Copy)]

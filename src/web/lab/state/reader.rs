@@ -9,8 +9,8 @@ pub(crate) mod moves;
 #[cfg(test)]
 mod tests;
 
-use quorarium_core::scenario::statement::AnnotationKind;
 use quorarium_core::session::Session;
+use quorarium_engine::sim::history::AnnotationKind;
 
 #[derive(Default)]
 // Natively, only tests use the reader.

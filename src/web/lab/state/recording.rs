@@ -2,7 +2,7 @@
 
 use super::LabState;
 use crate::web::action::{Sheet, UiAction};
-use quorarium_core::language::{lookup, msg, tr};
+use quorarium_engine::translation::{lookup, msg, tr};
 
 /// The reason why the lab offers no actions.
 pub(crate) const READ_ONLY: &str =

@@ -3,16 +3,16 @@
 use super::explained::Explained;
 use super::stall_line::StallLine;
 use super::view_model::{TraceCache, ViewModel};
-use quorarium_core::language::{lookup, tr};
-use quorarium_core::protocol::profile::Workload;
-use quorarium_core::render::stage::{self, Stage};
+use quorarium_core::render::layouts::stage::{self, Stage};
 use quorarium_core::session::Session;
-use quorarium_core::session::bookmark::{Bookmark, BranchPoint};
-use quorarium_core::session::capacity::{LAB_STEPS_MAX, full_notice};
-use quorarium_core::session::consequences::LostWrite;
-use quorarium_core::session::explanation::Explanation;
-use quorarium_core::session::scene::NodeScene;
-use quorarium_core::wording::without_period;
+use quorarium_core::session::explaining::explanation::Explanation;
+use quorarium_core::session::past::bookmark::{Bookmark, BranchPoint};
+use quorarium_core::session::running::capacity::{LAB_STEPS_MAX, full_notice};
+use quorarium_core::session::showing::consequences::LostWrite;
+use quorarium_core::session::showing::scene::NodeScene;
+use quorarium_engine::protocol::profile::Workload;
+use quorarium_engine::translation::{lookup, tr};
+use quorarium_engine::wording::without_period;
 use std::rc::Rc;
 
 /// The maximum number of steps to take in search of the next headline.

@@ -1,11 +1,11 @@
 //! The partitions that the Partition menu offers.
 
-use quorarium_core::language::{lookup, tr};
-use quorarium_core::protocol::cluster::{NodeId, NodeSet};
-use quorarium_core::protocol::sort::sort_by_number;
-use quorarium_core::protocols::quorum::majority;
-use quorarium_core::session::partition::is_quorum;
-use quorarium_core::session::scene::{NodeScene, Scene};
+use quorarium_core::session::showing::partition::is_quorum;
+use quorarium_core::session::showing::scene::{NodeScene, Scene};
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::sort::sort_by_number;
+use quorarium_engine::protocols::quorum::majority;
+use quorarium_engine::translation::{lookup, tr};
 
 /// The ready-made partitions, each with its label and the nodes that it separates from the other members.
 pub(crate) fn offered(scene: &Scene) -> Vec<(String, NodeSet)> {

@@ -13,9 +13,9 @@ pub use requests::{choices as requests, next_proposal};
 
 use super::LabState;
 use crate::web::icons;
-use quorarium_core::language::tr;
-use quorarium_core::protocol::inspect::Glyph;
-use quorarium_core::session::scene::{NodeScene, Scene};
+use quorarium_core::session::showing::scene::{NodeScene, Scene};
+use quorarium_engine::protocol::inspect::Glyph;
+use quorarium_engine::translation::tr;
 
 /// A button of the bottom bar, or an item of the menu that such a button opens.
 #[derive(Clone, Debug, PartialEq, Eq)]

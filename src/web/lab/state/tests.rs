@@ -1,8 +1,7 @@
 //! Tests of actions on the state.
 
 use super::*;
-use crate::web::action::Sheet;
-use crate::web::lab::state::view_options::Panel;
+use crate::web::action::{Panel, Sheet};
 use quorarium_core::link::View;
 use std::collections::BTreeMap;
 
@@ -153,7 +152,9 @@ fn a_run_can_be_restored_after_a_reset_or_a_new_cluster() {
 #[test]
 fn simultaneous_steps_are_played_one_by_one() {
     let figure = quorarium_core::presets::named("raft", "figure-8").expect("a preset").text;
-    let Ok(reading) = quorarium_core::session::open::open_within(figure, None) else { panic!() };
+    let Ok(reading) = quorarium_core::session::opening::open::open_within(figure, None) else {
+        panic!()
+    };
     let mut lab = LabState::new(reading.session);
     lab.apply(UiAction::Seek(0));
     lab.apply(UiAction::TogglePlay);
@@ -257,7 +258,7 @@ fn the_request_form_rejects_a_textbook_read() {
 fn a_write_copies_long_logs_only_once_a_table_shows_them() {
     let text = "cluster raft 3\nset clients 8\nrun until answered >= 200\nset clients 0\nrun 100ms";
     let mut lab =
-        LabState::new(quorarium_core::session::open::open_scenario(text).unwrap().session);
+        LabState::new(quorarium_core::session::opening::open::open_scenario(text).unwrap().session);
     let entries = |lab: &LabState| lab.run.node(0).unwrap().view.as_ref().unwrap().log.len();
 
     lab.apply(UiAction::Statement("request x=1".to_string()));

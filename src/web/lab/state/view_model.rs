@@ -1,15 +1,15 @@
 //! The view model of a step, which is rebuilt whenever the step changes.
 
-use quorarium_core::language::{msg, tr};
-use quorarium_core::protocol::fact::fill;
-use quorarium_core::protocol::invariant;
-use quorarium_core::protocol::timers::TimerKind;
-use quorarium_core::session::explanation::Explanation;
-use quorarium_core::session::scene::{BranchSummary, Scene};
+use quorarium_core::session::explaining::explanation::Explanation;
+use quorarium_core::session::showing::scene::{BranchSummary, Scene};
 use quorarium_core::session::{InvariantStatus, Session};
-use quorarium_core::sim::event::Cause;
-use quorarium_core::sim::trace::TraceLine;
-use quorarium_core::wording::without_period;
+use quorarium_engine::protocol::fact::fill;
+use quorarium_engine::protocol::invariant;
+use quorarium_engine::protocol::timers::TimerKind;
+use quorarium_engine::sim::event::Cause;
+use quorarium_engine::sim::trace::TraceLine;
+use quorarium_engine::translation::{msg, tr};
+use quorarium_engine::wording::without_period;
 use std::collections::VecDeque;
 use std::rc::Rc;
 

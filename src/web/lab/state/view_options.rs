@@ -2,13 +2,12 @@
 
 use super::LabState;
 use super::story::StoryTab;
-use crate::web::action::UiAction;
-pub use crate::web::action::{EventFilter, Panel, Sheet, Spacing};
-pub use quorarium_core::link::View;
-use quorarium_core::protocol::cluster::{NodeId, NodeSet};
-use quorarium_core::protocol::profile::Workload;
-use quorarium_core::render::target::Target;
+use crate::web::action::{EventFilter, Panel, Sheet, Spacing, UiAction};
+use quorarium_core::link::View;
+use quorarium_core::render::parts::target::Target;
 use quorarium_core::scenario::drawing::PictureChoice;
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::profile::Workload;
 
 impl Panel {
     /// The most informative panel for a target.

@@ -3,7 +3,7 @@
 use super::LabState;
 use super::inquiry::Help;
 use crate::web::action::{Panel, UiAction};
-use quorarium_core::session::open::open_scenario;
+use quorarium_core::session::opening::open::open_scenario;
 
 /// Only A and C have y←7, which is entry 2.
 const SHORT: &str = "cluster raft 5; seed 3; set disk 5ms; set client-network on; timeout C; \

@@ -6,6 +6,7 @@ mod stop;
 use crate::web::action::{CommonTask, UiAction};
 use crate::web::browser::lazy::lazy;
 use crate::web::browser::{files, location};
+use crate::web::icons;
 use crate::web::lab::live::LiveLab;
 use crate::web::lab::live::links::save_edit;
 use crate::web::lab::state::LabState;
@@ -20,13 +21,13 @@ use crate::web::widgets::saved::{SavedList, unsaved_warning};
 use field::Field;
 use quorarium_core::assist::check::{self, Check};
 use quorarium_core::assist::values::Values;
-use quorarium_core::language::{lookup, tr};
 use quorarium_core::link::quotable;
 use quorarium_core::live::style_sheets;
 use quorarium_core::scenario::parse::is_history;
-use quorarium_core::scenario::statement::AnnotationKind;
 use quorarium_core::session::Session;
-use quorarium_core::session::story_order::StoryStop;
+use quorarium_core::session::past::story_order::StoryStop;
+use quorarium_engine::sim::history::AnnotationKind;
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 /// The entry points of this lazily loaded chunk.
@@ -62,7 +63,7 @@ fn view(state: &LabState, open: StoryTab, lab: &Handle<LiveLab>) -> Html {
                 </div>
                 <span class="grow" />
                 <button type="button" class="btn pri add" aria-keyshortcuts="N" data-do={Command::Add}>
-                    { icon(icon::FLAG) }<span>{ tr!("Add a stop here") }</span><kbd aria-hidden="true">{ "N" }</kbd>
+                    { icon(icons::FLAG) }<span>{ tr!("Add a stop here") }</span><kbd aria-hidden="true">{ "N" }</kbd>
                 </button>
                 { close_button(Command::Close) }
             </div>
@@ -75,7 +76,7 @@ fn view(state: &LabState, open: StoryTab, lab: &Handle<LiveLab>) -> Html {
                 { unsaved_warning(state.file_name(), || state.own_text().unwrap_or_else(|| state.run.session().to_whole_scenario())) }
                 <div class="story-footer">
                     <button type="button" class="btn" disabled={stops.is_empty()} data-do={Command::Present}>
-                        { icon(icon::SCREEN) }{ tr!("Present") }
+                        { icon(icons::SCREEN) }{ tr!("Present") }
                     </button>
                     <button type="button" class="btn" disabled={stops.is_empty()} data-do={Command::Read}>{ tr!("Read") }</button>
                     <span class="grow" />
@@ -160,7 +161,7 @@ fn editor(state: &LabState, lab: &Handle<LiveLab>) -> Html {
             on_run={send(lab, Command::Run)} is_live=true marks_notes=true {rejected} {values} {on_status} {on_discard} {buttons}>
             if location::has_folder() {
                 <a class="btn icon quiet" href="./reference.html" target="_blank" rel="noopener"
-                    aria-label={tr!("Scenario language reference")} title={tr!("Scenario language reference")}>{ icon(icon::BOOK) }</a>
+                    aria-label={tr!("Scenario language reference")} title={tr!("Scenario language reference")}>{ icon(icons::BOOK) }</a>
             }
         </Editor>
     }

@@ -4,7 +4,7 @@ use crate::web::lab::state::LabState;
 use crate::web::lab::state::recording::READ_ONLY;
 use crate::web::lab::state::suggestions::{Suggestion, suggestions};
 use crate::web::widgets::icon::icon;
-use quorarium_core::language::{displayed, lookup, tr};
+use quorarium_engine::translation::{displayed, lookup, tr};
 use yew::prelude::*;
 
 /// The row of buttons, or the reason why there are none. `has_extra` adds the fifth button of a page other than the lab's own.

@@ -2,11 +2,12 @@
 
 use super::offers::Act;
 use super::offers::bubble::{acts, sentence};
+use crate::web::icons;
 use crate::web::lab::state::LabState;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::language::tr;
-use quorarium_core::render::description::Description;
-use quorarium_core::render::target::Target;
+use quorarium_core::render::layouts::description::Description;
+use quorarium_core::render::parts::target::Target;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// `picture` says what the reader has been taught. Returns `None` if the object is gone.
@@ -21,7 +22,7 @@ pub fn bubble(state: &LabState, picture: &Description, target: Target) -> Option
         <div class="pinned bubble" role="dialog" aria-labelledby="bubble-says">
             <p id="bubble-says">{ sentence }</p>
             <div class="bubble-acts">{ for acts(state, picture, target).into_iter().map(draw) }</div>
-            <button type="button" class="all-variables" data-do="panel target">{ tr!("All variables") }{ icon(icon::RIGHT) }</button>
+            <button type="button" class="all-variables" data-do="panel target">{ tr!("All variables") }{ icon(icons::RIGHT) }</button>
         </div>
     })
 }

@@ -7,12 +7,12 @@ use crate::web::lab::state::console::commands::{self, ConsoleCommand};
 use crate::web::player::Remote;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::memo::{Memo, memo};
-use crate::web::{browser, dom_events};
+use crate::web::{browser, dom_events, icons};
 use quorarium_core::console::{Line, LineKind, Rejection, Terminal};
-use quorarium_core::language::tr;
 use quorarium_core::live::style_sheets;
 use quorarium_core::services::contract::Service;
 use quorarium_core::services::etcd::Etcd;
+use quorarium_engine::translation::tr;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -188,7 +188,7 @@ impl Memo for View {
                 <div class="clients">
                     <div role="group" aria-label={tr!("Clients")}>{ for self.tabs.iter().map(tab) }</div>
                     <button type="button" aria-label={tr!("Close console")} title={tr!("Close console")} data-do={String::from(ConsoleCommand::Close)}>
-                        { icon(icon::CROSS) }
+                        { icon(icons::CROSS) }
                     </button>
                 </div>
                 <div class="log" role="log" tabindex="0" aria-label={tr!("Output")}>

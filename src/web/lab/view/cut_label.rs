@@ -3,11 +3,12 @@
 use super::drawing::Drawing;
 use super::pinning::Anchor;
 use super::tags::Tag;
+use crate::web::icons;
 use crate::web::lab::state::LabState;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::language::tr;
-use quorarium_core::protocol::cluster::{NodeId, NodeSet};
-use quorarium_core::render::target::Target;
+use quorarium_core::render::parts::target::Target;
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// The line that cuts off the leader, or else the first member, once the cluster can take a request.
@@ -31,7 +32,7 @@ pub fn of(state: &LabState, drawing: &Drawing) -> Option<Tag> {
 
     (!peers.is_empty()).then(|| Tag {
         anchor: Anchor::Cut([NodeId(node as u8).into(), peers]),
-        icon: icon::SCISSORS,
+        icon: icons::SCISSORS,
         label: tr!("Drag to cut").to_string(),
         action: format!("do isolate {}", scene.nodes[node].name),
         is_main: false,

@@ -2,12 +2,12 @@
 
 use super::drag;
 use super::stroke::Cut;
-use quorarium_core::language::{displayed, tr};
-use quorarium_core::protocol::cluster::NodeSet;
-use quorarium_core::render::target::Target;
+use quorarium_core::render::parts::target::Target;
 use quorarium_core::render::{Anchor, Form, Frame, Length, Point, Shape, px};
-use quorarium_core::session::scene::Scene;
-use quorarium_core::wording::{list_comma, width_in_letters};
+use quorarium_core::session::showing::scene::Scene;
+use quorarium_engine::protocol::cluster::NodeSet;
+use quorarium_engine::translation::{displayed, tr};
+use quorarium_engine::wording::{list_comma, width_in_letters};
 
 /// The height of the tag, the width of an average letter on it, and its distance from the stroke.
 const TAG_HEIGHT: Length = px(32);

@@ -24,7 +24,7 @@ use crate::web::lab::state::sharing::{BrowserEffect, LabTask};
 use crate::web::player::Remote;
 use crate::web::player::share::Offer;
 use gloo_timers::callback::Timeout;
-use quorarium_core::language::{lookup, tr};
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 /// The entry points of this chunk.

@@ -6,19 +6,19 @@ mod tests;
 
 use crate::web::icons as icon;
 use crate::web::lab::state::LabState;
-use quorarium_core::language::{displayed, lookup, tr};
 use quorarium_core::lesson::Control;
-use quorarium_core::protocol::cluster::NodeId;
-use quorarium_core::protocol::timers::TimerKind;
-use quorarium_core::render::target::Target;
+use quorarium_core::render::parts::target::Target;
 use quorarium_core::scenario::phrase::NodeVerb;
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::scenario::word::Word;
 use quorarium_core::services::recipe::Lock;
-use quorarium_core::session::moves::Move;
-use quorarium_core::session::scene::{MessageScene, NodeScene, Scene, TimerScene};
-use quorarium_core::sim::action::{Action, DiskAction};
-use quorarium_core::sim::world::World;
+use quorarium_core::session::resolving::moves::Move;
+use quorarium_core::session::showing::scene::{MessageScene, NodeScene, Scene, TimerScene};
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::timers::TimerKind;
+use quorarium_engine::sim::action::{Action, DiskAction};
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::{displayed, lookup, tr};
 
 /// A button.
 pub struct Act {

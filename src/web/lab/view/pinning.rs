@@ -1,7 +1,7 @@
 //! Puts tags and bubbles next to what they are about. It measures the drawn shapes, so it works for every picture and zoom.
 
-use quorarium_core::protocol::cluster::NodeSet;
-use quorarium_core::render::target::Target;
+use quorarium_core::render::parts::target::Target;
+use quorarium_engine::protocol::cluster::NodeSet;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 

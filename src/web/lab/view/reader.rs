@@ -5,23 +5,24 @@ use super::tags::icon_of;
 use super::what_if::{notes, undo_button};
 use crate::web::action::UiAction;
 use crate::web::embed::mailbox::FrameCommand;
+use crate::web::icons;
 use crate::web::keys::Key;
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::reader::cues::{Place, Words, position, subject, unbreakable};
 use crate::web::lab::state::reader::moves::{self, Command};
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::map_links::to_lesson;
-use quorarium_core::language::{lookup, tr};
 use quorarium_core::lesson::course::Entry;
 use quorarium_core::lesson::map;
 use quorarium_core::link::Source;
 use quorarium_core::live::style_sheets;
 use quorarium_core::reference_pages::{REFERENCE, ReferencePage};
-use quorarium_core::render::plain::mentions;
+use quorarium_core::render::layouts::plain::mentions;
 use quorarium_core::scenario::subject::Subject;
-use quorarium_core::session::plain_contents::NodeMark;
+use quorarium_core::session::showing::plain_contents::NodeMark;
 use quorarium_core::text::direction::is_right_to_left;
-use quorarium_core::wording::width_in_letters;
+use quorarium_engine::translation::{lookup, tr};
+use quorarium_engine::wording::width_in_letters;
 use yew::prelude::*;
 
 /// The reader's entry points.
@@ -137,20 +138,20 @@ fn controls(state: &LabState) -> Html {
     let is_invitation = state.hands_on.invited.is_some() && !is_what_if;
     let (label, next) = match (&state.hands_on.invited, place.next()) {
         _ if is_what_if => {
-            (html! { <>{ icon(icon::RETURN) }{ tr!("Back to the story") }</> }, Command::Return)
+            (html! { <>{ icon(icons::RETURN) }{ tr!("Back to the story") }</> }, Command::Return)
         }
         (Some(invited), _) => {
             (html! { <>{ icon(icon_of(&invited.action)) }{ &invited.label }</> }, Command::Next)
         }
-        (None, None) => (html! { <>{ tr!("Replay") }{ icon(icon::RESET) }</> }, Command::Replay),
-        (None, Some(_)) => (html! { <>{ tr!("Next") }{ icon(icon::RIGHT) }</> }, Command::Next),
+        (None, None) => (html! { <>{ tr!("Replay") }{ icon(icons::RESET) }</> }, Command::Replay),
+        (None, Some(_)) => (html! { <>{ tr!("Next") }{ icon(icons::RIGHT) }</> }, Command::Next),
     };
     let to_lab = if state.sharing.is_embedded { tr!("Show controls") } else { tr!("Open in lab") };
     // The buttons stay clickable at either end, so that they keep the focus.
     html! {
         <div class="story-controls" role="group" aria-label={tr!("Story")}>
             <button type="button" class="btn go-back" aria-disabled={(place.previous().is_none() && !is_what_if).then_some("true")} data-do={Command::Back}>
-                { icon(icon::LEFT) }{ if state.excursion.has_moves() { tr!("Undo") } else { tr!("Back") } }
+                { icon(icons::LEFT) }{ if state.excursion.has_moves() { tr!("Undo") } else { tr!("Back") } }
             </button>
             <button type="button" class={classes!("btn", "pri", "go-on", is_invitation.then_some("invites"))} data-do={next}>{ label }</button>
             if state.reader.is_played { { play_button(state.playback.is_playing) } }
@@ -160,10 +161,10 @@ fn controls(state: &LabState) -> Html {
                 { lecture_summary(state).map(to_summary).or_else(|| lesson(state).map(to_lesson)) }
             }
             if state.view_options.can_present {
-                <button type="button" class="btn quiet to-slides" data-do="present">{ icon(icon::SCREEN) }{ tr!("Present") }</button>
+                <button type="button" class="btn quiet to-slides" data-do="present">{ icon(icons::SCREEN) }{ tr!("Present") }</button>
             }
             if !state.is_recording() {
-                <button type="button" class="btn to-lab" data-do={Command::OpenInLab}>{ icon(icon::STAGE) }{ to_lab }</button>
+                <button type="button" class="btn to-lab" data-do={Command::OpenInLab}>{ icon(icons::STAGE) }{ to_lab }</button>
             }
         </div>
     }
@@ -191,19 +192,19 @@ pub fn lecture_summary(state: &LabState) -> Option<&'static ReferencePage> {
 fn to_summary(summary: &ReferencePage) -> Html {
     html! {
         <a class="btn to-lesson" href={summary.address()}>
-            { icon(icon::BOOK) }<span>{ lookup(REFERENCE) }{ " " }<b>{ lookup(summary.title) }</b></span>
+            { icon(icons::BOOK) }<span>{ lookup(REFERENCE) }{ " " }<b>{ lookup(summary.title) }</b></span>
         </a>
     }
 }
 
 fn play_button(is_playing: bool) -> Html {
     let (label, data) =
-        if is_playing { (tr!("Pause"), icon::PAUSE) } else { (tr!("Play"), icon::PLAY) };
+        if is_playing { (tr!("Pause"), icons::PAUSE) } else { (tr!("Play"), icons::PLAY) };
     html! { <button type="button" class="btn story-play" data-do={Command::TogglePlay}>{ icon(data) }{ label }</button> }
 }
 
 pub fn way_back(action: String) -> Html {
-    html! { <button type="button" class="btn to-story" data-do={action}>{ icon(icon::RETURN) }<span>{ tr!("Back to the story") }</span></button> }
+    html! { <button type="button" class="btn to-story" data-do={action}>{ icon(icons::RETURN) }<span>{ tr!("Back to the story") }</span></button> }
 }
 
 /// The count of the stops, and a dot for each. A slider lies over the dots, so that any number of them is one control.

@@ -1,10 +1,11 @@
 //! Connects the lab's picture to the code that repeats a roll call in it, which is downloaded with the panels.
 
 use crate::web::lab::state::LabState;
-use quorarium_core::render::layout::Layout;
-use quorarium_core::render::{Shape, roll_call};
-use quorarium_core::session::scene::Scene;
-use quorarium_core::session::why_not::RollCall;
+use quorarium_core::render::Shape;
+use quorarium_core::render::layouts::roll_call;
+use quorarium_core::render::parts::layout::Layout;
+use quorarium_core::session::explaining::why_not::RollCall;
+use quorarium_core::session::showing::scene::Scene;
 use std::rc::Rc;
 
 #[derive(Clone, Copy)]

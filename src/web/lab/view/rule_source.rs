@@ -2,8 +2,8 @@
 
 use crate::web::browser::{deployment, files};
 use js_sys::{JSON, Reflect};
-use quorarium_core::language::tr;
-use quorarium_core::protocol::fact::Site;
+use quorarium_engine::protocol::fact::Site;
+use quorarium_engine::translation::tr;
 use std::pin::Pin;
 use wasm_bindgen::JsValue;
 

@@ -1,11 +1,12 @@
 //! The line below the timeline: the time, the step, the branch and the invariants.
 
+use crate::web::icons;
 use crate::web::lab::state::LabState;
 use crate::web::pace::clock;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::language::tr;
 use quorarium_core::session::InvariantStatus;
-use quorarium_core::session::branch_name::shown_name;
+use quorarium_core::session::running::branch_name::shown_name;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 pub fn status(state: &LabState) -> Html {
@@ -37,10 +38,10 @@ fn invariants(lines: &[InvariantStatus]) -> Html {
         many => tr!("{many} invariants violated", many),
     };
     match broken.iter().map(|(_, step)| *step).min() {
-        None => html! { <>{ icon(icon::TICK) }{ says }</> },
+        None => html! { <>{ icon(icons::TICK) }{ says }</> },
         Some(step) => html! {
             <button type="button" class="bad" title={tr!("Go to step {step}", step)} data-do={format!("seek {step}")}>
-                { icon(icon::CROSS) }<span>{ says }</span>
+                { icon(icons::CROSS) }<span>{ says }</span>
             </button>
         },
     }

@@ -4,11 +4,11 @@ pub mod guide;
 #[cfg(test)]
 mod tests;
 
-use quorarium_core::protocol::cluster::{Cluster, NodeId, NodeSet};
-use quorarium_core::render::layout::length;
-use quorarium_core::render::target::Target;
+use quorarium_core::render::parts::layout::length;
+use quorarium_core::render::parts::target::Target;
 use quorarium_core::render::{Form, Point, Shape};
-use quorarium_core::session::scene::Scene;
+use quorarium_core::session::showing::scene::Scene;
+use quorarium_engine::protocol::cluster::{Cluster, NodeId, NodeSet};
 
 /// A stroke counts as a closed loop if it is this many times as long as the gap between its ends.
 const LOOP_RATIO: i32 = 4;

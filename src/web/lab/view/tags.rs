@@ -1,16 +1,17 @@
 //! Draws the tags: buttons on the picture that point out what the reader can do there.
 
 use super::pinning::Anchor;
+use crate::web::icons;
 use crate::web::lab::state::LabState;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::language::tr;
-use quorarium_core::render::description::Description;
-use quorarium_core::render::invitation::is_on_links;
-use quorarium_core::render::target::Target;
+use quorarium_core::render::layouts::description::Description;
+use quorarium_core::render::layouts::invitation::is_on_links;
+use quorarium_core::render::parts::target::Target;
 use quorarium_core::scenario::phrase::NodeVerb;
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::services::recipe::resource;
-use quorarium_core::session::moves::{Actor, InvitedMove, Move};
+use quorarium_core::session::resolving::moves::{Actor, InvitedMove, Move};
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 pub struct Tag {
@@ -75,16 +76,16 @@ fn at_actor(action: &Move, is_main: bool, state: &LabState) -> Option<Anchor> {
 
 pub fn icon_of(action: &Move) -> &'static str {
     match action {
-        Move::Crash(_) | Move::Restart(_) => icon::POWER,
-        Move::Timeout(_) => icon::CLOCK,
-        Move::Cut(_) => icon::SCISSORS,
-        Move::Heal(_) => icon::HEAL,
-        Move::Deliver(_) => icon::DELIVER,
-        Move::Drop(_) => icon::CROSS,
+        Move::Crash(_) | Move::Restart(_) => icons::POWER,
+        Move::Timeout(_) => icons::CLOCK,
+        Move::Cut(_) => icons::SCISSORS,
+        Move::Heal(_) => icons::HEAL,
+        Move::Deliver(_) => icons::DELIVER,
+        Move::Drop(_) => icons::CROSS,
         _ => match action.node_verb() {
-            Some((NodeVerb::Pause, _)) => icon::PAUSE,
-            Some((NodeVerb::Resume, _)) => icon::PLAY,
-            _ => icon::PEN,
+            Some((NodeVerb::Pause, _)) => icons::PAUSE,
+            Some((NodeVerb::Resume, _)) => icons::PLAY,
+            _ => icons::PEN,
         },
     }
 }

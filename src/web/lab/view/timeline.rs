@@ -3,7 +3,7 @@
 use super::run_views::ViewCache;
 use crate::web::lab::state::LabState;
 use crate::web::widgets::memo::memo;
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// Draws the timeline, with the story's flags if `has_stops` is set. `hover` receives the pointer's x position.

@@ -1,16 +1,17 @@
 //! A lab's part of the header: its name, its view and the way back to the page that opened it.
 
 use crate::web::action::Sheet;
+use crate::web::icons;
 use crate::web::lab::state::LabState;
 use crate::web::player::header::{
     Toolbar, branch_button, labeled, menu_button, rules_off_chip, warning_chip,
 };
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::language::{lookup, tr};
 use quorarium_core::lesson::course::WITH_CHALLENGES;
 use quorarium_core::link::route::Route;
 use quorarium_core::link::{Query, View};
-use quorarium_core::session::scene::Scene;
+use quorarium_core::session::showing::scene::Scene;
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 /// Warns that a rule is off, that the quorums do not intersect, or that too many nodes are Byzantine.
@@ -42,7 +43,7 @@ pub fn toolbar(state: &LabState) -> Toolbar {
         <>
             <b>{ title }</b>
             if let Some(heading) = heading { <span class="heading" title={heading.to_string()}>{ heading }</span> }
-            { icon(icon::MORE) }
+            { icon(icons::MORE) }
         </>
     };
     let leads_to = match has_challenges(state) {
@@ -68,7 +69,7 @@ pub(super) fn has_challenges(state: &LabState) -> bool {
 
 fn challenges_button(state: &LabState) -> Html {
     html! {
-        if has_challenges(state) { { labeled("btn challenges", icon::FLAG, tr!("Challenges"), "sheet presets") } }
+        if has_challenges(state) { { labeled("btn challenges", icons::FLAG, tr!("Challenges"), "sheet presets") } }
     }
 }
 
@@ -96,16 +97,16 @@ fn size(scene: &Scene) -> String {
 pub fn view_button(state: &LabState) -> Html {
     let (_, name) = view_label(state.view_options.view);
     let label =
-        html! { <><span>{ tr!("View:") }</span>{ " " }<b>{ name }</b>{ icon(icon::MORE) }</> };
+        html! { <><span>{ tr!("View:") }</span>{ " " }<b>{ name }</b>{ icon(icons::MORE) }</> };
     menu_button(Sheet::View, state.view_options.sheet, "btn quiet view-menu", "", label)
 }
 
 /// The icon and the title of a view.
 pub fn view_label(view: View) -> (&'static str, &'static str) {
     match view {
-        View::Stage => (icon::STAGE, tr!("Cluster")),
-        View::SpaceTime => (icon::SPACE_TIME, tr!("Space-time")),
-        View::Tables => (icon::TABLES, tr!("Tables")),
+        View::Stage => (icons::STAGE, tr!("Cluster")),
+        View::SpaceTime => (icons::SPACE_TIME, tr!("Space-time")),
+        View::Tables => (icons::TABLES, tr!("Tables")),
     }
 }
 
@@ -135,5 +136,5 @@ pub(crate) fn origin(state: &LabState) -> Option<(&'static str, String)> {
 }
 
 pub(crate) fn back_link(name: &'static str, href: String, action: Option<&'static str>) -> Html {
-    html! { <a class="btn back" {href} data-do={action} title={name}>{ icon(icon::RETURN) }<span>{ name }</span></a> }
+    html! { <a class="btn back" {href} data-do={action} title={name}>{ icon(icons::RETURN) }<span>{ name }</span></a> }
 }

@@ -1,8 +1,9 @@
 //! Draws what goes with the words of a what-if on every page: the time that has passed, Why? and Undo.
 
+use crate::web::icons;
 use crate::web::lab::state::excursion::what_if::WhatIfWords;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// The time that has passed, and Why? once there is an answer to ask about.
@@ -16,5 +17,5 @@ pub fn notes(words: &WhatIfWords) -> Html {
 }
 
 pub fn undo_button(action: String) -> Html {
-    html! { <button type="button" class="btn undo" data-do={action}>{ icon(icon::LEFT) }<span>{ tr!("Undo") }</span></button> }
+    html! { <button type="button" class="btn undo" data-do={action}>{ icon(icons::LEFT) }<span>{ tr!("Undo") }</span></button> }
 }

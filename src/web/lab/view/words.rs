@@ -1,9 +1,10 @@
 //! The words around a lab's picture: the sentence below the headline, the scenario's caption, and the rules that are off.
 
+use crate::web::icons;
 use crate::web::lab::state::LabState;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::language::tr;
-use quorarium_core::session::why_not::Stall;
+use quorarium_core::session::explaining::why_not::Stall;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// The cause of a stall, the caption during playback, or else the description of the step. A button opens the Why panel.
@@ -89,7 +90,7 @@ pub fn caption(state: &LabState, class: &'static str) -> Option<Html> {
         <p class={classes!(class, "departure")}>
             { tr!("You left the scenario at step {step}.", step = left.step) }
             <button type="button" class="btn" data-do={format!("do {}", left.statement())}>
-                { icon(icon::RETURN) }{ tr!("Return to the scenario") }
+                { icon(icons::RETURN) }{ tr!("Return to the scenario") }
             </button>
         </p>
     })

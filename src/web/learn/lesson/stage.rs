@@ -9,16 +9,16 @@ use crate::web::lab::view::authored::is_history;
 use crate::web::lab::view::client_history::Reveals;
 use crate::web::learn::experiment::experiment;
 use crate::web::learn::figure::Figure;
-use quorarium_core::language::tr;
 use quorarium_core::lesson::course::Overview;
 use quorarium_core::lesson::player::{Pending, Player, statements};
 use quorarium_core::lesson::{Control, Detail};
 use quorarium_core::link::View;
-use quorarium_core::protocol::invariant;
-use quorarium_core::render::target::Target;
+use quorarium_core::render::parts::target::Target;
 use quorarium_core::scenario::picture_parts::Part;
-use quorarium_core::session::consequences::{rules_off_label, violations_label};
-use quorarium_core::session::why_not::Wording;
+use quorarium_core::session::explaining::why_not::Wording;
+use quorarium_core::session::showing::consequences::{rules_off_label, violations_label};
+use quorarium_engine::protocol::invariant;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 impl LabLesson {

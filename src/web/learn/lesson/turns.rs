@@ -6,12 +6,12 @@ use crate::web::lab::state::input;
 use crate::web::lab::state::sharing::LabTask;
 use crate::web::lab::state::suggestions::repairs;
 use crate::web::pace::Speed;
-use quorarium_core::language::tr;
-use quorarium_core::render::target::Target;
+use quorarium_core::render::parts::target::Target;
 use quorarium_core::scenario::statement::Statement;
-use quorarium_core::session::reader::READER;
-use quorarium_core::session::why_not::Writer;
-use quorarium_core::wording::with_period;
+use quorarium_core::session::editing::reader::READER;
+use quorarium_core::session::explaining::why_not::Writer;
+use quorarium_engine::translation::tr;
+use quorarium_engine::wording::with_period;
 
 /// Turns are animated three times as fast as a lesson, because the reader waits for one after every move.
 pub(super) const SPEED: Speed = Speed(12);

@@ -8,10 +8,10 @@ use crate::web::player::{Playable, Remote};
 use crate::web::search::actions::{Action, Needs};
 use gloo_timers::future::TimeoutFuture;
 use quorarium_core::catalog::find_protocol;
-use quorarium_core::language::tr;
 use quorarium_core::link::Query;
 use quorarium_core::link::route::Route;
-use quorarium_core::protocol::profile::Workload;
+use quorarium_engine::protocol::profile::Workload;
+use quorarium_engine::translation::tr;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 

@@ -2,7 +2,7 @@
 
 use super::{Action, Needs};
 use crate::web::site::STORY;
-use quorarium_core::language::msg;
+use quorarium_engine::translation::msg;
 
 const PRESENTATION: &str = "#/lab/raft?scenario=lecture-elections&present=1";
 

@@ -6,8 +6,9 @@ use crate::web::embed::host::{self, public_page};
 use crate::web::embed::snippets::recipes::Recipe;
 use crate::web::embed::snippets::{Content, Snippet, Tool};
 use crate::web::embed::spec::Spec;
+use crate::web::icons;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -93,7 +94,7 @@ impl Studio {
             <li class="lines">
                 <p>{ says }</p>
                 <pre class="mono" tabindex="0">{ code }</pre>
-                <button type="button" class="btn pri" aria-label={name} {onclick}>{ icon(icon::COPY) }<span>{ tr!("Copy") }</span></button>
+                <button type="button" class="btn pri" aria-label={name} {onclick}>{ icon(icons::COPY) }<span>{ tr!("Copy") }</span></button>
             </li>
         }
     }

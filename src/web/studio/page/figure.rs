@@ -4,11 +4,11 @@ use super::Studio;
 use crate::web::player::address::packed;
 use crate::web::studio::content::section_of;
 use crate::web::studio::picture::{Entry, save_drafts};
-use quorarium_core::language::{lookup, tr};
 use quorarium_core::link::Link;
 use quorarium_core::link::figure::RestingStop;
-use quorarium_core::session::picture_form::examples::Example;
-use quorarium_core::session::picture_form::{Field, PictureForm};
+use quorarium_core::session::editing::picture_form::examples::Example;
+use quorarium_core::session::editing::picture_form::{Field, PictureForm};
+use quorarium_engine::translation::{lookup, tr};
 
 impl Studio {
     /// Takes the value of a field.

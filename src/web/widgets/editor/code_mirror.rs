@@ -2,7 +2,7 @@
 
 use js_sys::{Object, Reflect};
 use quorarium_core::bundle;
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 use web_sys::Element;

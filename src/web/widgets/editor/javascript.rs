@@ -5,7 +5,7 @@ use super::annotations::{Annotated, Mark, Problem};
 use super::code_mirror::{self, Setup};
 use super::field::Field;
 use crate::web::browser::lazy::Loading;
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// The editor completes and explains the members of `node` from these declarations.

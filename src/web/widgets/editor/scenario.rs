@@ -6,11 +6,11 @@ use crate::web::browser::lazy::{Loading, lazy};
 use quorarium_core::assist::check::is_error;
 use quorarium_core::assist::values::Values;
 use quorarium_core::assist::{Completion, SCENARIOS};
-use quorarium_core::language::tr;
-use quorarium_core::protocol::headline::capitalised;
 use quorarium_core::scenario::diagnostic::Diagnostic;
 use quorarium_core::scenario::parse::first_word;
 use quorarium_core::scenario::section;
+use quorarium_engine::protocol::headline::capitalised;
+use quorarium_engine::translation::tr;
 use serde::Serialize;
 use yew::Callback;
 

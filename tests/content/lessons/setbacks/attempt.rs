@@ -2,11 +2,11 @@
 
 use super::super::COURSE;
 use crate::support::noise::Noise;
-use quorarium::lesson::player::{Pending, Player, Setback, perform, statements};
-use quorarium::lesson::{Do, Lesson};
-use quorarium::scenario::parse::parse_line;
-use quorarium::session::Session;
-use quorarium::sim::action::Action;
+use quorarium_core::lesson::player::{Pending, Player, Setback, perform, statements};
+use quorarium_core::lesson::{Do, Lesson};
+use quorarium_core::scenario::parse::parse_line;
+use quorarium_core::session::Session;
+use quorarium_engine::sim::action::Action;
 use std::rc::Rc;
 
 /// The steps after which a random move gives up a wait.

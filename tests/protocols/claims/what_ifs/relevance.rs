@@ -1,11 +1,11 @@
 //! What an answer must mention. This oracle reads the nodes, and shares no code with the what-if.
 
 use super::Played;
-use quorarium::protocol::cluster::{ClientId, NodeId};
-use quorarium::protocol::command::{Operation, Reply, written};
-use quorarium::protocol::inspect::LogCell;
-use quorarium::protocol::time::Micros;
-use quorarium::sim::world::World;
+use quorarium_engine::protocol::cluster::{ClientId, NodeId};
+use quorarium_engine::protocol::command::{Operation, Reply, written};
+use quorarium_engine::protocol::inspect::LogCell;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::sim::world::World;
 
 /// Nothing may change for this long after the answer.
 const CALM: Micros = Micros::from_millis(5_000);

@@ -1,9 +1,9 @@
 //! The answers to particular moves, as a teacher would give them.
 
 use super::{Played, Stop, relevance, truth};
-use quorarium::protocol::cluster::{ClientId, NodeId};
-use quorarium::protocol::time::Micros;
-use quorarium::session::why_not::Writer;
+use quorarium_core::session::explaining::why_not::Writer;
+use quorarium_engine::protocol::cluster::{ClientId, NodeId};
+use quorarium_engine::protocol::time::Micros;
 
 const RAFT: &str = "cluster raft 3; timers manual; network manual; timeout A; settle";
 

@@ -5,12 +5,12 @@
 use super::super::texts::Text;
 use super::Played;
 use super::relevance::{can_talk, is_up, leads, log, quorum, reach, voters};
-use quorarium::protocol::assertion::Assertion;
-use quorarium::protocol::cluster::NodeId;
-use quorarium::protocol::command::{Reply, written};
-use quorarium::protocol::inspect::LogCell;
-use quorarium::protocol::value::Value;
-use quorarium::sim::world::World;
+use quorarium_engine::protocol::assertion::Assertion;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::command::{Reply, written};
+use quorarium_engine::protocol::inspect::LogCell;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::sim::world::World;
 
 /// The steps for which a repaired cluster runs, to see whether it commits a write that was called lost.
 const REPAIR_STEPS: usize = 600;
@@ -387,7 +387,7 @@ impl Played {
             let restarts =
                 self.world().cluster().names().iter().map(|name| format!("restart {name}"));
             for line in restarts.chain(["heal".to_string(), format!("timeout {first}")]) {
-                drop(quorarium::lesson::player::perform(&mut session, &line));
+                drop(quorarium_core::lesson::player::perform(&mut session, &line));
             }
             (0..REPAIR_STEPS).take_while(|_| session.step()).count();
             !self.is_committed_in(session.world(), write)

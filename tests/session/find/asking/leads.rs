@@ -3,15 +3,14 @@
 
 use super::ask_within;
 use crate::support::scenarios::open_inline;
-use quorarium::catalog::{self, own_rules};
-use quorarium::protocol::erased::AnyProtocol;
-use quorarium::protocol::rule::Rule;
-use quorarium::session::runner::run_scenario;
-use quorarium::sim::action::Action;
-use quorarium::sim::swarm::{self, ByHand, SwarmOptions};
-use quorarium::sim::world::{Setup, World};
 use quorarium_core::ask::search::Search;
-use quorarium_core::catalog::about;
+use quorarium_core::catalog::{self, about, own_rules};
+use quorarium_core::session::reporting::runner::run_scenario;
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::protocol::rule::Rule;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::swarm::{self, ByHand, SwarmOptions};
+use quorarium_engine::sim::world::{Setup, World};
 
 /// Asks within one step, so that the search ends at once without a verdict.
 fn ask_briefly(statements: &str, text: &str) -> Search {
@@ -77,7 +76,7 @@ fn a_run_warns_about_a_rule_that_its_settings_never_use() {
 /// True if the same turns lead to different states with a rule off and on, under the default settings.
 fn makes_a_difference(protocol: &'static dyn AnyProtocol, rule: &'static Rule, seed: u32) -> bool {
     let is_service = protocol.service().is_some();
-    let size = quorarium::catalog::find_protocol(protocol.profile().name).unwrap().lab_size();
+    let size = quorarium_core::catalog::find_protocol(protocol.profile().name).unwrap().lab_size();
     let by_hand =
         (!is_service && !seed.is_multiple_of(4)).then_some(ByHand { size, has_operator: false });
     let options = SwarmOptions {

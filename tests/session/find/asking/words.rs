@@ -6,19 +6,19 @@
 use super::ask;
 use crate::support::scenarios::{open, open_inline};
 use crate::support::sweep;
-use quorarium::catalog::{self, own_rules};
-use quorarium::protocol::cluster::NodeId;
-use quorarium::protocol::inspect::LogCell;
-use quorarium::protocol::value::Value;
-use quorarium::session::Session;
-use quorarium::sim::linearize::Verdict as History;
-use quorarium::sim::swarm::BUDGET;
-use quorarium::sim::world::World;
 use quorarium_core::ask::draft::Draft;
 use quorarium_core::ask::question::{Question, Subject};
 use quorarium_core::ask::search::{Search, Verdict};
 use quorarium_core::ask::topics::Topics;
+use quorarium_core::catalog::{self, own_rules};
 use quorarium_core::find::inquiry::Inquiry;
+use quorarium_core::session::Session;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::inspect::LogCell;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::sim::linearize::Verdict as History;
+use quorarium_engine::sim::swarm::BUDGET;
+use quorarium_engine::sim::world::World;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The random runs that each question gets. Most of those without a Yes by then have none.
@@ -323,7 +323,7 @@ fn check(session: &Session, topics: &Topics, question: Question) -> bool {
 fn labs() -> Vec<String> {
     let mut all = Vec::new();
     for protocol in catalog::loaded()
-        .filter(|it| it.service().is_none() && !catalog::is_custom(it.profile().name))
+        .filter(|it| it.service().is_none() && !catalog::custom::is_custom(it.profile().name))
     {
         let cluster = format!(
             "cluster {} {}",

@@ -4,16 +4,16 @@ use super::STALE_READ;
 use super::states::{attempt, set_up, step};
 use crate::support::dice::Dice;
 use crate::support::sweep;
-use quorarium::find::reach::{Bounds, Ending, Query, Reach};
-use quorarium::protocol::cluster::NodeSet;
-use quorarium::scenario::condition::Condition;
-use quorarium::scenario::parse::parse_statement;
-use quorarium::session::Session;
-use quorarium::session::open::open_scenario;
 use quorarium_core::ask::plan::Plan;
 use quorarium_core::ask::proof;
 use quorarium_core::ask::question::Question;
 use quorarium_core::ask::topics::Topics;
+use quorarium_core::find::reach::{Bounds, Ending, Query, Reach};
+use quorarium_core::scenario::condition::Condition;
+use quorarium_core::scenario::parse::parse_statement;
+use quorarium_core::session::Session;
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_engine::protocol::cluster::NodeSet;
 
 /// Conditions that no listed question has. Each protocol takes those that it can read.
 const TYPED: [&str; 12] = [

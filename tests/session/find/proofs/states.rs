@@ -1,10 +1,10 @@
 //! Random clusters, given states and steps, on which the proofs are tried.
 
 use crate::support::dice::Dice;
-use quorarium::protocol::cluster::NodeSet;
-use quorarium::scenario::parse::parse_statement;
-use quorarium::session::Session;
-use quorarium::sim::action::Action;
+use quorarium_core::scenario::parse::parse_statement;
+use quorarium_core::session::Session;
+use quorarium_engine::protocol::cluster::NodeSet;
+use quorarium_engine::sim::action::Action;
 
 const NAMES: [&str; 5] = ["A", "B", "C", "D", "E"];
 

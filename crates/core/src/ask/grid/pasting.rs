@@ -4,14 +4,14 @@ use super::reading::node_of;
 use super::{Column, Grid, Place, Row};
 use crate::ask::topics::join_pairs;
 use crate::catalog::words::is_role;
-use crate::language::tr;
-use crate::protocol::headline::capitalised;
 use crate::scenario::parse::parse_line;
 use crate::scenario::pasted::{self, HEADINGS, Skipped};
 use crate::scenario::phrase::GivenValue;
 use crate::scenario::statement::Statement;
 use crate::scenario::word::check_name;
 use crate::session::opening::setup::meant_variables;
+use quorarium_engine::protocol::headline::capitalised;
+use quorarium_engine::translation::tr;
 
 /// What a pasted line is.
 enum Line {

@@ -2,13 +2,13 @@
 
 use super::{Grid, Layout, Row};
 use crate::ask::topics::declared;
-use crate::protocol::given::timestamp_key;
 use crate::scenario::parse::{parse, parse_line};
 use crate::scenario::phrase::{GivenValue, NodeVerb};
 use crate::scenario::statement::{self, Statement};
 use crate::scenario::word::Word;
 use crate::session::Session;
 use crate::session::opening::setup::meant_variables;
+use quorarium_engine::protocol::given::timestamp_key;
 
 impl Grid {
     /// The state that a run starts from, or `None` if its protocol has no grid.

@@ -2,8 +2,8 @@
 
 use super::{Grid, Row};
 use crate::link::Query;
-use crate::protocol::digest::Digest;
 use crate::scenario::parse::parse_line;
+use quorarium_engine::protocol::digest::Digest;
 
 impl Grid {
     /// Each starting state has its own form, so that opening another scenario overwrites nothing.

@@ -1,16 +1,16 @@
 //! Writes the grid as a scenario, and finds the row that an error is about.
 
 use super::{Grid, Layout, Problem, Row};
-use crate::language::tr;
-use crate::protocol::cluster::numbered_name;
-use crate::protocol::given::HOLES;
-use crate::protocol::headline::capitalised;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::phrase::GivenValue;
 use crate::scenario::statement::{self, Statement};
 use crate::scenario::word::{Word, check_name};
 use crate::session::Session;
 use crate::session::opening::open::open_scenario;
+use quorarium_engine::protocol::cluster::numbered_name;
+use quorarium_engine::protocol::given::HOLES;
+use quorarium_engine::protocol::headline::capitalised;
+use quorarium_engine::translation::tr;
 
 /// The words of a statement that name nodes.
 pub(super) fn nodes(statement: &mut Statement) -> Vec<&mut Word> {

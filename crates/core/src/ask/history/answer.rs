@@ -5,11 +5,11 @@ use super::judgment::Judgment;
 use super::operation::Verb;
 use super::row::{Call, Notation, printed};
 use super::timing::{self, Ties};
-use crate::language::tr;
 use crate::render::charts::client_history::{Account, Drawn, draw_all};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::session::past::client_history::ClientHistory;
-use crate::wording::and_list;
+use quorarium_engine::translation::tr;
+use quorarium_engine::wording::and_list;
 use serde::Serialize;
 use std::fmt;
 

@@ -2,15 +2,14 @@
 
 use super::operation::{Access, Values};
 use super::row::{Call, FORMS, Notation, Ruler};
-use super::skipped;
 use super::surroundings::{self, resembles_call};
-use super::{events, layout};
-use crate::protocol::sort::sort_by_number;
+use super::{events, layout, skipped};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::grammar::is_statement;
 use crate::scenario::parse::{first_word, parse_line};
 use crate::scenario::pasted::plain;
 use crate::scenario::statement::Statement;
+use quorarium_engine::protocol::sort::sort_by_number;
 
 /// The results that more likely report a failed read than a value.
 const FAILURES: [&str; 5] = ["timeout", "error", "fail", "failed", "undefined"];

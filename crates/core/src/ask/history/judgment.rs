@@ -3,11 +3,11 @@
 use super::answer::PossibleValues;
 use super::row::Call;
 use super::search::{self, Outcome};
-use crate::language::tr;
 use crate::render::charts::client_history::Account;
 use crate::session::past::client_history::ClientHistory;
-use crate::sim::linearize::Finding;
-use crate::wording::or_list;
+use quorarium_engine::sim::linearize::Finding;
+use quorarium_engine::translation::tr;
+use quorarium_engine::wording::or_list;
 
 /// A sentence names at most this many values.
 const NAMED_MAX: usize = 24;

@@ -4,8 +4,8 @@
 
 use super::operation::{Access, Verb};
 use super::row::Call;
-use crate::protocol::sort::sort_by_number;
 use crate::session::past::client_history::ClientHistory;
+use quorarium_engine::protocol::sort::sort_by_number;
 use std::collections::BTreeMap;
 
 /// The states that one verdict may visit. The page checks after every key.

@@ -3,12 +3,12 @@
 use super::document::Document;
 use super::operation::{Access, Verb};
 use super::row::Call;
-use crate::language::tr;
-use crate::protocol::cluster::ClientId;
-use crate::protocol::command::{Operation, Reply};
-use crate::protocol::sort::sort_by_number;
 use crate::session::past::client_history::{ClientHistory, INITIAL};
-use crate::sim::linearize::CallRecord;
+use quorarium_engine::protocol::cluster::ClientId;
+use quorarium_engine::protocol::command::{Operation, Reply};
+use quorarium_engine::protocol::sort::sort_by_number;
+use quorarium_engine::sim::linearize::CallRecord;
+use quorarium_engine::translation::tr;
 
 /// How to read a call that begins exactly where another client's call on the same key ends.
 #[derive(Clone, Copy, PartialEq)]

@@ -1,11 +1,11 @@
 //! What every proof takes for granted. It is checked over the whole run, because a rule that was
 //! off for a single step may have done damage that shows only later.
 
-use crate::language::tr;
-use crate::protocol::cluster::NodeSet;
-use crate::protocol::theorems::{AnyState, Theorems};
 use crate::session::Session;
-use crate::sim::action::{Action, BackupAction, DiskAction};
+use quorarium_engine::protocol::cluster::NodeSet;
+use quorarium_engine::protocol::theorems::{AnyState, Theorems};
+use quorarium_engine::sim::action::{Action, BackupAction, DiskAction};
+use quorarium_engine::translation::tr;
 
 /// The actions that have led to the current step, each with the number of steps before it.
 pub fn past(session: &Session) -> Vec<&(u64, Action)> {

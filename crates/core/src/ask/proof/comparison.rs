@@ -1,14 +1,14 @@
 //! Reads the comparisons of a condition for a protocol's proofs. Values are tried with the usual
 //! evaluator, so a proof and a search cannot disagree about what a comparison means.
 
-use crate::protocol::cluster::NodeId;
-use crate::protocol::theorems::{Comparison, Shape};
-use crate::protocol::value::Value;
-use crate::protocol::variables::Variables;
 use crate::scenario::condition::{Condition, Expr, Literal, Operator, Path, PathSegment};
 use crate::scenario::evaluate::{Facts, Quantifier, has_variable};
 use crate::scenario::vocabulary::has_own_words;
 use crate::session::Session;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::theorems::{Comparison, Shape};
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::protocol::variables::Variables;
 use std::rc::Rc;
 
 /// The name for a value whose own name does not affect how it is compared.

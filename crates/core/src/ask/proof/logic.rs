@@ -3,15 +3,15 @@
 
 use super::assumptions::starts_empty;
 use super::comparison::{Reader, Test};
-use crate::language::tr;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::profile::Workload;
-use crate::protocol::theorems::{AnyState, Argument, Goal, Theorem, Theorems};
-use crate::protocol::value::Value;
 use crate::scenario::condition::{Condition, Expr, Path};
 use crate::scenario::evaluate::{Quantifier, has_variable};
 use crate::session::Session;
-use crate::sim::swarm::LINEARIZABILITY;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::profile::Workload;
+use quorarium_engine::protocol::theorems::{AnyState, Argument, Goal, Theorem, Theorems};
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::sim::swarm::LINEARIZABILITY;
+use quorarium_engine::translation::tr;
 
 /// The arguments that together rule something out, or `None` if it may be possible.
 type Refutation = Option<Vec<Argument>>;

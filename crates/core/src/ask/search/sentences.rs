@@ -7,11 +7,11 @@ use crate::ask::topics::Topics;
 use crate::find::reach::Ending;
 use crate::find::reach::bounds::{Stated, assumptions, kinds};
 use crate::find::reach::left_out::LeftOut;
-use crate::language::{lookup, tr};
-use crate::protocol::headline::capitalised;
-use crate::protocol::profile::Workload;
-use crate::protocol::value::grouped;
-use crate::wording::and_list;
+use quorarium_engine::protocol::headline::capitalised;
+use quorarium_engine::protocol::profile::Workload;
+use quorarium_engine::protocol::value::grouped;
+use quorarium_engine::translation::{lookup, tr};
+use quorarium_engine::wording::and_list;
 
 /// Nodes, entries or values that have the same answer.
 pub struct Row {

@@ -5,14 +5,14 @@
 //! find a quorum of logs that are no more up to date than the candidate's (§5.4.1).
 
 use super::Election;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::command::Operation;
-use crate::protocol::given::Stated;
-use crate::protocol::inspect::LogCell;
-use crate::protocol::sort::sort_by_number;
-use crate::protocol::value::Value;
 use crate::session::opening::given::election_variables;
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::protocol::given::Stated;
+use quorarium_engine::protocol::inspect::LogCell;
+use quorarium_engine::protocol::sort::sort_by_number;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::sim::world::World;
 use std::collections::BTreeMap;
 
 /// The most choices that the search tries.

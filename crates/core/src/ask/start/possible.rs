@@ -3,12 +3,12 @@
 //! A run fills in only the values that safety depends on. It leaves out others that the state implies, such as a leader's vote
 //! for itself, so its own values would be rejected if a reader typed them back in.
 
-use crate::protocol::Given;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::domain::Domain;
-use crate::protocol::given::GivenState;
-use crate::protocol::value::Value;
-use crate::sim::world::World;
+use quorarium_engine::protocol::Given;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::domain::Domain;
+use quorarium_engine::protocol::given::GivenState;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::sim::world::World;
 
 /// The most values that a search tries, because taking choices back can take exponential time.
 const TRIES_MAX: usize = 1_000;

@@ -7,7 +7,7 @@ use super::tokens::{self, Token, lexicon};
 use super::{Reading, read};
 use crate::ask::question::Question;
 use crate::ask::topics::Topics;
-use crate::language::tr;
+use quorarium_engine::translation::tr;
 
 /// The number of similar questions that are listed if none has all of the words.
 const SIMILAR_MAX: usize = 4;

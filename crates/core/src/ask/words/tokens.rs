@@ -1,9 +1,9 @@
 //! Turns typed words into tokens. Synonyms get the same key, and so do the spellings of a node, an entry or a value.
 
 use crate::ask::topics::{Topics, join_pairs};
-use crate::protocol::domain::Numbering;
-use crate::protocol::invariant::title;
 use crate::scenario::word::distance;
+use quorarium_engine::protocol::domain::Numbering;
+use quorarium_engine::protocol::invariant::title;
 
 /// Each line has a key, and then the words that stand for it. Words without a key do not change a question.
 const LEXICON: &str = "

@@ -2,15 +2,15 @@
 
 use super::{as_printed, client, error_text, server};
 use crate::console::{Call, Line, LineKind, Plan, Terminal, table};
-use crate::language::tr;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::command::Operation;
-use crate::protocol::time::Micros;
 use crate::scenario::recovery::DiskStatement;
 use crate::scenario::statement::LEADER;
 use crate::scenario::word::{Word, unknown};
 use crate::services::etcd::command::{Error, Outcome};
-use crate::sim::action::Action;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::translation::tr;
 
 /// The most steps that one health check may take, because the page is unresponsive in the meantime.
 const PROBE_STEPS_MAX: usize = 10_000;

@@ -12,8 +12,8 @@
 
 use super::table::Table;
 use crate::custom::json::shortened;
-use crate::protocol::code::Fault;
 use crate::scenario::section::SectionKind;
+use quorarium_engine::protocol::code::Fault;
 use serde::Deserialize;
 use serde_json::value::RawValue;
 use serde_json::{Value as Json, json};

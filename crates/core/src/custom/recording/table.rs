@@ -4,7 +4,7 @@
 //! field `state` holds the number of that answer. The text around it is kept byte for byte, because fingerprints depend on it.
 
 use crate::custom::json::quoted;
-use crate::protocol::code::Fault;
+use quorarium_engine::protocol::code::Fault;
 use serde::Deserialize;
 use serde_json::value::RawValue;
 use std::collections::BTreeMap;

@@ -1,10 +1,10 @@
 //! The clients of a run, which read and write one key.
 
-use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
-use crate::protocol::command::Operation;
 use crate::random::Random;
-use crate::sim::action::Action;
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::{ClientId, NodeId, NodeSet};
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::world::World;
 
 /// The most commands in a run. Long logs make every step of the learner's code slower, and rarely show anything new.
 const COMMANDS_MAX: u32 = 10;

@@ -7,12 +7,12 @@
 use super::odds::Odds;
 use super::untimed::Untimed;
 use super::{FaultKind, SearchPlan};
-use crate::protocol::cluster::NodeId;
-use crate::protocol::erased::AnyProtocol;
-use crate::protocol::value::Value;
 use crate::random::Random;
-use crate::sim::swarm::trial::{Change, Trial};
-use crate::sim::world::{Setup, World};
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::sim::swarm::trial::{Change, Trial};
+use quorarium_engine::sim::world::{Setup, World};
 
 /// The most runs to try, and the turns in each.
 const RUNS: u32 = 10;

@@ -7,13 +7,15 @@
 
 use super::SearchPlan;
 use crate::custom;
-use crate::protocol::cluster::{ClientId, NodeId};
-use crate::protocol::command::Operation;
-use crate::protocol::time::Micros;
-use crate::sim::action::Action;
-use crate::sim::swarm::recovery::{self, CLIENT, Missing, PROBE_WRITE, Recovery, RecoveryStep};
-use crate::sim::swarm::trial::{Change, Trial};
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::{ClientId, NodeId};
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::swarm::recovery::{
+    self, CLIENT, Missing, PROBE_WRITE, Recovery, RecoveryStep,
+};
+use quorarium_engine::sim::swarm::trial::{Change, Trial};
+use quorarium_engine::sim::world::World;
 
 /// The number of events after which the check gives up without a verdict.
 const EVENTS_MAX: u64 = 10_000;

@@ -5,15 +5,15 @@ use super::healing::{Demand, Healing, prober};
 use super::run::Counterexample;
 use crate::custom;
 use crate::exercise::failed::Failed;
-use crate::protocol::command::Operation;
-use crate::protocol::time::Micros;
 use crate::scenario::statement::Statement;
 use crate::session::exporting::swarm_export;
-use crate::sim::action::Action;
-use crate::sim::swarm::Failure;
-use crate::sim::swarm::recovery::{self, Missing};
-use crate::sim::swarm::schedule::{Line, RecordedAction, Replay, replay};
-use crate::sim::world::World;
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::swarm::Failure;
+use quorarium_engine::sim::swarm::recovery::{self, Missing};
+use quorarium_engine::sim::swarm::schedule::{Line, RecordedAction, Replay, replay};
+use quorarium_engine::sim::world::World;
 
 /// The property of a cluster that works again after its faults.
 pub const LIVENESS: &str = "Liveness";

@@ -7,10 +7,10 @@ use super::timed::{Timed, partition};
 use super::untimed::Untimed;
 use super::{FaultKind, SearchPlan};
 use crate::random::Random;
-use crate::sim::swarm::schedule::{Recorder, Schedule};
-use crate::sim::swarm::trial::{Change, Trial};
-use crate::sim::swarm::{self, Failure};
-use crate::sim::world::{Setup, World};
+use quorarium_engine::sim::swarm::schedule::{Recorder, Schedule};
+use quorarium_engine::sim::swarm::trial::{Change, Trial};
+use quorarium_engine::sim::swarm::{self, Failure};
+use quorarium_engine::sim::world::{Setup, World};
 
 /// The number of turns in a row without an event after which the cluster has nothing left to do.
 const IDLE_MAX: u32 = 30;

@@ -4,7 +4,7 @@ use super::SearchPlan;
 use crate::custom::NodeCode;
 use crate::scenario::parse::parse;
 use crate::session::Session;
-use crate::sim::world::Setup;
+use quorarium_engine::sim::world::Setup;
 
 /// What the runs of one search start with, apart from their seeds and their networks.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -3,11 +3,11 @@
 
 use super::clients::Clients;
 use super::{FaultKind, SearchPlan};
-use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::random::Random;
-use crate::sim::action::Action;
-use crate::sim::swarm::trial::Trial;
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::swarm::trial::Trial;
+use quorarium_engine::sim::world::World;
 
 #[derive(Clone, Copy)]
 enum Disturbance {

@@ -9,13 +9,13 @@
 use super::clients::Clients;
 use super::odds::Odds;
 use super::{FaultKind, SearchPlan};
-use crate::protocol::NodeStatus;
-use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::random::Random;
-use crate::sim::action::Action;
-use crate::sim::network::{Body, Packet};
-use crate::sim::swarm::trial::Trial;
-use crate::sim::world::World;
+use quorarium_engine::protocol::NodeStatus;
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::network::{Body, Packet};
+use quorarium_engine::sim::swarm::trial::Trial;
+use quorarium_engine::sim::world::World;
 
 /// The most timeouts in a row at one node.
 const TICKS_MAX: u32 = 12;

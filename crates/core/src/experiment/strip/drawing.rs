@@ -3,12 +3,12 @@
 use super::{Piece, Strip};
 use crate::experiment::figure;
 use crate::experiment::plot::handle;
-use crate::language::tr;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::inspect::Glyph;
 use crate::render::parts::node;
 use crate::render::parts::pen::PixelPen;
 use crate::render::{Frame, Shape};
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::inspect::Glyph;
+use quorarium_engine::translation::tr;
 
 /// The room that the word "committed" needs after the end of the write, in pixels.
 const OUTCOME: i32 = 90;

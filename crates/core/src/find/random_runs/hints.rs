@@ -1,12 +1,12 @@
 //! What a condition suggests to a random run: commands, keys and groups of nodes.
 
-use crate::protocol::cluster::NodeSet;
-use crate::protocol::command::Operation;
-use crate::protocol::profile::Workload;
-use crate::protocol::value::Value;
 use crate::scenario::condition::{Condition, Expr, PathSegment};
 use crate::session::Session;
-use crate::sim::linearize::access;
+use quorarium_engine::protocol::cluster::NodeSet;
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::protocol::profile::Workload;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::sim::linearize::access;
 
 /// The key that the model checker writes.
 const USUAL_KEY: &str = "x";

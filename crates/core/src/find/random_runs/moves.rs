@@ -3,14 +3,14 @@
 //! Each run leaves out many kinds of move, because a run with every fault at once makes no progress.
 
 use super::hints::Hints;
-use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
-use crate::protocol::command::Operation;
-use crate::protocol::timers::TimerKind;
-use crate::protocol::transaction::ABORT;
 use crate::random::Random;
-use crate::sim::action::Action;
-use crate::sim::explore::{first_request, is_asked, request};
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::{ClientId, NodeId, NodeSet};
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::protocol::timers::TimerKind;
+use quorarium_engine::protocol::transaction::ABORT;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::explore::{first_request, is_asked, request};
+use quorarium_engine::sim::world::World;
 
 #[derive(Clone, Copy, PartialEq)]
 pub enum Move {

@@ -1,12 +1,12 @@
 //! How close a state is to making a condition true.
 
-use crate::protocol::profile::{Guarantee, Workload};
-use crate::protocol::value::Value;
 use crate::scenario::condition::{Condition, Expr, Operator};
 use crate::scenario::evaluate::{Facts, Quantifier};
 use crate::session::Session;
-use crate::sim::swarm::LINEARIZABILITY;
-use crate::sim::world::World;
+use quorarium_engine::protocol::profile::{Guarantee, Workload};
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::sim::swarm::LINEARIZABILITY;
+use quorarium_engine::sim::world::World;
 
 pub type Score = u32;
 

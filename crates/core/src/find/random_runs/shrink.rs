@@ -3,12 +3,12 @@
 //! Unlike the swarm's shrinker, this one starts in the middle of a run, and replays only the steps
 //! after those that it removes, because a reader is waiting for the answer.
 
-use crate::protocol::cluster::NodeId;
-use crate::protocol::rule::Rule;
-use crate::sim::action::Action;
-use crate::sim::network::{Endpoint, Packet};
-use crate::sim::world::World;
-use crate::sim::world::state::content;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::rule::Rule;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::network::{Endpoint, Packet};
+use quorarium_engine::sim::world::World;
+use quorarium_engine::sim::world::state::content;
 
 /// The number of replayed steps after which a run is reported as it is.
 const REPLAYED_MAX: u64 = 100_000;

@@ -3,14 +3,14 @@
 use super::hints::Hints;
 use super::moves::{Chooser, Move, Style};
 use crate::find::reach::bounds::Stated;
-use crate::protocol::cluster::NodeSet;
-use crate::protocol::rule::Rule;
 use crate::random::Random;
-use crate::sim::action::Action;
-use crate::sim::explore::Bounds;
-use crate::sim::network::Packet;
-use crate::sim::swarm::Liars;
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::NodeSet;
+use quorarium_engine::protocol::rule::Rule;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::explore::Bounds;
+use quorarium_engine::sim::network::Packet;
+use quorarium_engine::sim::swarm::Liars;
+use quorarium_engine::sim::world::World;
 
 /// The largest number of steps in a run.
 const STEPS_MAX: usize = 600;

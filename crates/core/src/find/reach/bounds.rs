@@ -1,12 +1,12 @@
 //! The bounds of a search: their defaults, their words and their form in an address.
 
 use super::{Bounds, has_syncs};
-use crate::language::{lookup, tr};
-use crate::protocol::profile::Workload;
-use crate::protocol::value::Value;
-use crate::sim::explore::VALUES;
-use crate::sim::world::{Host, World};
-use crate::wording::and_list;
+use quorarium_engine::protocol::profile::Workload;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::sim::explore::VALUES;
+use quorarium_engine::sim::world::{Host, World};
+use quorarium_engine::translation::{lookup, tr};
+use quorarium_engine::wording::and_list;
 
 /// The largest value of each bound, in the order of [`Bounds::values`].
 pub const MOST: [u8; 6] = [40, 9, 9, 9, 9, 9];

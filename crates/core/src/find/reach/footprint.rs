@@ -6,9 +6,9 @@ use crate::scenario::evaluate::Quantifier;
 use crate::scenario::vocabulary::NEXT_LEADER;
 use crate::session::Session;
 use crate::session::resolving::divergence::DIVERGED;
-use crate::sim::explore::Footprint;
-use crate::sim::swarm::Failure;
-use crate::sim::world::World;
+use quorarium_engine::sim::explore::Footprint;
+use quorarium_engine::sim::swarm::Failure;
+use quorarium_engine::sim::world::World;
 
 /// The globals that depend on every invariant.
 pub const OF_INVARIANTS: [&str; 3] = ["safe", "violated", "broken"];

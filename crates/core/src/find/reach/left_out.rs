@@ -2,11 +2,11 @@
 
 use super::Bounds;
 use super::bounds::{Stated, kinds};
-use crate::language::tr;
-use crate::protocol::profile::Workload;
-use crate::protocol::timers::TimerKind;
-use crate::sim::world::World;
-use crate::wording::and_list;
+use quorarium_engine::protocol::profile::Workload;
+use quorarium_engine::protocol::timers::TimerKind;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::tr;
+use quorarium_engine::wording::and_list;
 
 #[derive(Default)]
 pub struct LeftOut {

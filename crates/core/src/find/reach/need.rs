@@ -1,8 +1,6 @@
 //! Works out what a condition needs of single nodes. Every estimate errs on the side of needing less.
 
 use super::footprint;
-use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::value::Value;
 use crate::scenario::condition::{Condition, Expr, Literal, Operator};
 use crate::scenario::evaluate::Quantifier;
 use crate::scenario::statement::LEADER;
@@ -10,8 +8,10 @@ use crate::scenario::vocabulary::{NEXT_LEADER, has_own_words};
 use crate::session::Session;
 use crate::session::resolving::divergence::DIVERGED;
 use crate::session::running::explore::Goals;
-use crate::sim::explore::{Need, NodeTest};
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::sim::explore::{Need, NodeTest};
+use quorarium_engine::sim::world::World;
 use std::rc::Rc;
 
 /// Where a term that is not a constant gets its value.

@@ -1,12 +1,12 @@
 //! The diagram of a counterexample: its steps on a line that forks where the rule first makes a difference.
 
 use crate::find::counterexample::{Counterexample, Figure, TraceStep, folded};
-use crate::language::tr;
-use crate::protocol::invariant;
 use crate::render::Form;
 use crate::render::parts::font::Font;
 use crate::render::parts::pen::PixelPen;
 use crate::render::stills::flow::{BODY, Flow, MARGIN, SMALL, STRONG, TextStyle};
+use quorarium_engine::protocol::invariant;
+use quorarium_engine::translation::tr;
 
 /// The width of a step, and the distance from its top to the line, in pixels.
 const STEP: i32 = 134;

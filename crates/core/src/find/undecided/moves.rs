@@ -4,7 +4,7 @@
 //! `40d17_52r_60a-1` delivers message 17 after step 40 and randomizes the order after step 52.
 
 use super::{STEPS_MAX, Undecided};
-use crate::sim::explore::VALUES;
+use quorarium_engine::sim::explore::VALUES;
 use std::fmt;
 
 /// How the reader continued the run.
@@ -89,7 +89,7 @@ impl Undecided {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::random::{Source, Streams};
+    use quorarium_engine::sim::random::{Source, Streams};
 
     fn extend(run: &mut Undecided, steps: usize) {
         while run.moments.len() < steps && run.advance() {}

@@ -1,6 +1,5 @@
 //! Proves that the starter of an exercise fails its tests, and that the solution passes them. All code runs in QuickJS.
 
-use super::super::Exercise;
 use super::super::compile::exercise::{CodeOrigin, ExerciseLines, Fence};
 use crate::custom::NodeCode;
 use crate::exercise::failed::Failed;
@@ -8,8 +7,9 @@ use crate::exercise::plan::Plan;
 use crate::exercise::report::{Report, Verdict};
 use crate::exercise::script::{Ending, play, with_setup};
 use crate::exercise::tester::Tester;
-use crate::protocol::code::Fault;
+use crate::lesson::exercise::Exercise;
 use crate::scenario::diagnostic::Diagnostic;
+use quorarium_engine::protocol::code::Fault;
 
 /// The reports so far. A search takes seconds, and many exercises have the same solution and the same tests.
 #[derive(Default)]

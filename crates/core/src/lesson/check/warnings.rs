@@ -3,20 +3,22 @@
 use super::super::compile::exercise::ExerciseLines;
 use super::super::compile::{BlockLines, Source};
 use super::super::player::numbered;
-use super::super::{Block, Exercise, has_cluster};
+use super::super::{Block, has_cluster};
 use crate::experiment::Experiment;
+use crate::lesson::exercise::Exercise;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse;
 use crate::scenario::phrase::MULTI_RAFT;
 use crate::scenario::statement::Statement;
 use crate::scenario::unquoted;
+use crate::session::Session;
 use crate::session::opening::setup;
 use crate::session::reporting::runner::play;
 use crate::session::running::fleet::FleetSession;
+use crate::session::running::simulation::Simulation;
 use crate::session::warnings::inputs::Inputs;
 use crate::session::warnings::{Linter, Review, in_order};
-use crate::session::{Session, Simulation};
 
 /// The warnings about a lesson, in the order of its lines.
 pub fn warnings(source: &Source) -> Vec<Diagnostic> {

@@ -3,14 +3,14 @@
 use super::super::markdown::{self, Braces, RawBlock, RawPart};
 use super::super::player::statements;
 use super::super::prose::{LinkTarget, Prose, Text};
-use super::super::{Block, Choice, Detail, Exercise, Layout, Part, Predict, has_cluster};
+use super::super::{Block, Choice, Detail, Layout, Part, Predict, has_cluster};
 use super::goal::DoText;
 use super::order::misplaced;
 use super::{Beside, BlockLines, PartLines, exercise, from_toml, lines};
 use crate::catalog;
 use crate::compare::{COMPARISONS, find_comparison};
 use crate::experiment::Experiment;
-use crate::protocol::digest::Digest;
+use crate::lesson::exercise::Exercise;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::drawing::PictureKind;
@@ -19,8 +19,10 @@ use crate::scenario::phrase::CheckVerb;
 use crate::scenario::statement::{Place, Statement};
 use crate::scenario::vocabulary::{Introduced, Vocabulary};
 use crate::scenario::word::did_you_mean;
+use crate::session::Session;
 use crate::session::running::fleet::FleetSession;
-use crate::session::{Session, Simulation};
+use crate::session::running::simulation::Simulation;
+use quorarium_engine::protocol::digest::Digest;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
@@ -403,7 +405,7 @@ impl Reader<'_> {
     pub(super) fn rule(&mut self, id: &str, line: u32) {
         let rules: Vec<&str> = catalog::loaded()
             .flat_map(|protocol| protocol.profile().rules)
-            .chain(crate::fleet::rules::RULES)
+            .chain(quorarium_engine::fleet::rules::RULES)
             .map(|rule| rule.id)
             .collect();
         if !rules.contains(&id) {

@@ -7,9 +7,10 @@ pub use code::CodeOrigin;
 
 use super::super::markdown::{RawBlock, RawPart};
 use super::super::prose::Prose;
-use super::super::{Block, Exercise, Part};
+use super::super::{Block, Part};
 use super::blocks::Reader;
 use super::{BlockLines, PartLines, lines};
+use crate::lesson::exercise::Exercise;
 use crate::scenario::word::did_you_mean;
 use code::EditText;
 use plan::SearchText;

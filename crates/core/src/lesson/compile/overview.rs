@@ -1,12 +1,13 @@
 //! Compiles the blocks `overview` and `column`, and checks that each text of an overview belongs to a caption.
 
 use super::super::overview::belongs_to_caption;
-use super::super::{Block, Detail, Layout, Overview};
+use super::super::{Block, Detail, Layout};
 use super::BlockLines;
 use super::blocks::Reader;
+use crate::lesson::overview::Overview;
 use crate::lesson::style::PERSON;
-use crate::session::client_of;
-use crate::wording::and_list;
+use crate::session::resolving::resolve::client_of;
+use quorarium_engine::wording::and_list;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 

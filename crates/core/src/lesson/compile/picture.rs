@@ -3,11 +3,11 @@
 use super::super::prose::{Inline, plain};
 use super::super::{Block, Control, Picture};
 use super::blocks::Reader;
-use crate::protocol::profile::Workload;
 use crate::render::charts::diagram::{DIAGRAMS, Diagram};
 use crate::render::marks::emphasis::ABOUT;
 use crate::scenario::word::did_you_mean;
-use crate::wording::and_list;
+use quorarium_engine::protocol::profile::Workload;
+use quorarium_engine::wording::and_list;
 use serde::Deserialize;
 
 /// The number of characters that fit into the headline's band on a phone.

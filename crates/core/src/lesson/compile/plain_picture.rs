@@ -9,11 +9,12 @@ use crate::lesson::{Block, Detail, Part};
 use crate::render::layouts::plain::variables::Source;
 use crate::scenario::drawing::{PictureChoice, PictureKind};
 use crate::scenario::picture_parts;
-use crate::scenario::statement::{AnnotationKind, Statement};
+use crate::scenario::statement::Statement;
 use crate::scenario::word::did_you_mean;
 use crate::session::showing::picture_choice::subject_parts;
 use crate::session::showing::plain_settings::log_owner;
 use crate::session::showing::scene::Scene;
+use quorarium_engine::sim::history::AnnotationKind;
 
 const VARIABLES_MAX: usize = 2;
 

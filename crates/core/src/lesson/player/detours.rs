@@ -3,7 +3,8 @@
 use super::super::prose::{Text, filled};
 use super::super::{Block, Slider};
 use super::{Headline, PlayError, Player, ShownBlock, perform};
-use crate::session::{Session, Simulation};
+use crate::session::Session;
+use crate::session::running::simulation::Simulation;
 
 impl Player {
     /// The step at which the script waits, or from which the open goals are attempted.

@@ -1,8 +1,8 @@
 //! Finds the scale of a part's latency diagram.
 
 use super::{Player, perform};
-use crate::protocol::time::Micros;
 use crate::session::Session;
+use quorarium_engine::protocol::time::Micros;
 
 impl Player {
     /// The latency of the slowest write that the part's script, its slider or its goals' buttons lead to. A diagram with this

@@ -5,13 +5,14 @@ use crate::lesson::overview::{self, Stop};
 use crate::lesson::passage::{Kind, Passage};
 use crate::lesson::prose::plain;
 use crate::lesson::{Block, Part};
-use crate::protocol::command::Operation;
 use crate::scenario::invitation::Invitation;
 use crate::scenario::parse::parse_statement;
 use crate::scenario::statement::Statement;
-use crate::session::moves::{InvitedMove, Move};
-use crate::session::{Session, Simulation};
-use crate::sim::action::Action;
+use crate::session::Session;
+use crate::session::resolving::moves::{InvitedMove, Move};
+use crate::session::running::simulation::Simulation;
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::sim::action::Action;
 
 impl Player {
     /// True if the script has come as far as this stop.

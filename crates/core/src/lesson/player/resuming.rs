@@ -6,10 +6,10 @@
 use super::{Pending, Player, ShownBlock};
 use crate::lesson::Block;
 use crate::link::Query;
-use crate::protocol::digest::Digest;
-use crate::session::Simulation;
 use crate::session::past::bookmark::{Bookmark, BranchPoint};
-use crate::sim::history::HistoryPoint;
+use crate::session::running::simulation::Simulation;
+use quorarium_engine::protocol::digest::Digest;
+use quorarium_engine::sim::history::HistoryPoint;
 
 impl Player {
     /// True if the reader has continued, chosen an answer, or made any progress with a goal.

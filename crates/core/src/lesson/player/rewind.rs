@@ -1,14 +1,14 @@
 //! Finds the point that a failed attempt returns to, and says which of the reader's actions that undoes.
 
 use super::trial::Trials;
-use crate::language::tr;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::command::written;
 use crate::scenario::statement::Statement;
 use crate::session::Session;
 use crate::session::past::bookmark::BranchPoint;
-use crate::sim::action::Action;
-use crate::sim::history::HistoryPoint;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::command::written;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::history::HistoryPoint;
+use quorarium_engine::translation::tr;
 
 /// The way back to a state from which the open goals can be reached.
 #[derive(Clone, Debug, PartialEq)]

@@ -7,8 +7,8 @@ use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::invitation;
 use crate::scenario::parse::{parse, parse_line};
 use crate::scenario::statement::Statement;
-use crate::session::Simulation;
 use crate::session::opening::setup;
+use crate::session::running::simulation::Simulation;
 use crate::text::is_invisible;
 
 /// Opens the session for a part that sets up a cluster.

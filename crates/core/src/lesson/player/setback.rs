@@ -5,14 +5,15 @@ use super::rewind::{self, Rewind, actions_since, copy_at};
 use super::script::holds;
 use super::trial::{Trials, statements_of};
 use super::{PlayError, Player, ShownBlock};
-use crate::language::tr;
-use crate::protocol::headline::capitalised;
 use crate::scenario::statement::Statement;
+use crate::session::Session;
 use crate::session::past::bookmark::BranchPoint;
-use crate::session::{Session, Simulation};
-use crate::sim::action::Action;
-use crate::sim::history::HistoryPoint;
-use crate::wording::and_list;
+use crate::session::running::simulation::Simulation;
+use quorarium_engine::protocol::headline::capitalised;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::history::HistoryPoint;
+use quorarium_engine::translation::tr;
+use quorarium_engine::wording::and_list;
 use std::rc::Rc;
 
 /// What the reader is told about an attempt that has gone wrong.

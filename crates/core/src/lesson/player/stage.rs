@@ -3,12 +3,12 @@
 use super::super::prose::resolve_target;
 use super::super::{Block, Control, Detail, Picture};
 use super::{Pending, Player, ShownBlock};
-use crate::fleet::descriptor::RangeId;
 use crate::lesson::overview::belongs_to_caption;
 use crate::link::View;
 use crate::render::marks::emphasis::Emphasis;
 use crate::render::parts::target::Target;
 use crate::session::Session;
+use quorarium_engine::fleet::descriptor::RangeId;
 
 impl Player {
     /// The targets in the current scene that the open question or goal is about.

@@ -7,8 +7,8 @@ use super::super::solution::{allows, parsed};
 use crate::scenario::condition::Condition;
 use crate::scenario::statement::Statement;
 use crate::session::Session;
-use crate::sim::action::Action;
-use crate::sim::world::World;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::world::World;
 use std::cell::Cell;
 
 /// The events after which a trial ends a wait. That is enough for several elections.

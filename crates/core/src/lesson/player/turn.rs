@@ -10,11 +10,12 @@ use crate::lesson::solution::parsed;
 use crate::link::Query;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::statement::Statement;
-use crate::session::moves::Move;
+use crate::session::Session;
 use crate::session::opening::open::STEPS_MAX;
 use crate::session::past::bookmark::BranchPoint;
-use crate::session::{Session, Simulation};
-use crate::sim::history::HistoryPoint;
+use crate::session::resolving::moves::Move;
+use crate::session::running::simulation::Simulation;
+use quorarium_engine::sim::history::HistoryPoint;
 
 /// The explanation is offered after this many moves without a win.
 const PATIENCE: usize = 8;

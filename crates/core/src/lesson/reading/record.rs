@@ -6,10 +6,11 @@
 use super::{Answer, Reading, Run};
 use crate::lesson::Block;
 use crate::lesson::passage::{Kind, Passage};
-use crate::lesson::player::{Pending, Player, Simulation};
+use crate::lesson::player::{Pending, Player};
 use crate::lesson::prose::{Prose, Text, plain};
 use crate::link::Query;
-use crate::protocol::digest::Digest;
+use crate::session::running::simulation::Simulation;
+use quorarium_engine::protocol::digest::Digest;
 
 impl Reading {
     /// What [`Reading::resume`] needs. It is empty as long as the reader has done nothing.

@@ -4,7 +4,7 @@
 //! survive a rewording, and tell how far they have moved.
 
 use crate::lesson::{Lesson, Predict, course};
-use crate::protocol::digest::Digest;
+use quorarium_engine::protocol::digest::Digest;
 
 /// The number of places by which a question's choices have moved down since that release. Returns `None` if the release had
 /// another question in its place. `number` counts the questions of the part from 0.

@@ -1,9 +1,10 @@
 //! What reading a lesson needs of a simulation, beyond what its script needs.
 
-use crate::protocol::time::Micros;
+use crate::session::Session;
 use crate::session::opening::open::open_scenario;
 use crate::session::running::fleet::FleetSession;
-use crate::session::{Session, Simulation};
+use crate::session::running::simulation::Simulation;
+use quorarium_engine::protocol::time::Micros;
 
 /// A simulation that can be stored as text.
 pub trait Run: Simulation + Sized {

@@ -6,7 +6,7 @@ use crate::lesson::passage::{Kind, Passage};
 use crate::lesson::prose::{LinkTarget, Prose, resolve_target, targets};
 use crate::render::parts::target::Target;
 use crate::session::Session;
-use crate::wording::width_in_letters;
+use quorarium_engine::wording::width_in_letters;
 
 /// The most characters of a heading in large type.
 const SHORT: usize = 58;

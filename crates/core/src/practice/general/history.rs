@@ -1,8 +1,8 @@
 //! Client histories of one register: drafting one, ordering its operations, and making real replicas produce it.
 
-use crate::language::{in_english, tr};
 use crate::practice::play::Play;
 use crate::random::Random;
+use quorarium_engine::translation::{in_english, tr};
 
 const CLIENTS: usize = 3;
 

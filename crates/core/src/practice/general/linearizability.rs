@@ -2,10 +2,10 @@
 //! linearizability checker judges it.
 
 use super::history::{Call, Schedule, draft, order};
-use crate::language::{in_english, msg, tr};
 use crate::practice::problem::{Figure, Operation, Part, Problem, Reason, yes_if, yes_or_no};
 use crate::random::Random;
 use crate::session::resolving::facts::{LINEARIZE_BUDGET, is_linearizable};
+use quorarium_engine::translation::{in_english, msg, tr};
 
 const LINEARIZABILITY: Reason = Reason {
     name: msg!("Linearizability"),

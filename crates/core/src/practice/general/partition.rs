@@ -1,11 +1,11 @@
 //! Which side of a partition makes progress? Each side of a real Raft cluster tries to elect a leader and commit a write.
 
-use crate::language::{msg, tr};
 use crate::practice::play::Play;
 use crate::practice::problem::{Figure, Node, Part, Problem, Reason, Side};
-use crate::protocol::value::Value;
 use crate::random::Random;
-use crate::wording::and_list;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::translation::{msg, tr};
+use quorarium_engine::wording::and_list;
 
 const PARTS: usize = 3;
 

@@ -2,12 +2,12 @@
 //! order.
 
 use super::run::{Number, Proposal, VALUES, numbers, prepare, setup};
-use crate::language::{in_english, msg, tr};
 use crate::practice::play::Play;
 use crate::practice::problem::{Figure, Part, Problem, Reason};
 use crate::random::Random;
-use crate::sim::network::Body;
-use crate::sim::world::queries::fields;
+use quorarium_engine::sim::network::Body;
+use quorarium_engine::sim::world::queries::fields;
+use quorarium_engine::translation::{in_english, msg, tr};
 use std::fmt;
 
 const PARTS: usize = 5;

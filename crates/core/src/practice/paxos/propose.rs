@@ -4,11 +4,11 @@ use super::run::{
     NEWCOMER, Number, Past, Proposal, VALUES, collect_promises, deliver, drop_outside, name, names,
     prepare,
 };
-use crate::language::{in_english, msg, tr};
 use crate::practice::play::Play;
 use crate::practice::problem::{Figure, Part, Problem, Reason};
 use crate::random::Random;
-use crate::wording::and_list;
+use quorarium_engine::translation::{in_english, msg, tr};
+use quorarium_engine::wording::and_list;
 
 const PARTS: usize = 3;
 

@@ -2,7 +2,7 @@
 
 use crate::practice::play::Play;
 use crate::random::Random;
-use crate::wording::and_list;
+use quorarium_engine::wording::and_list;
 use std::fmt;
 
 /// The proposer that takes no part in a [`Past`], so that a question can be about its first proposal.

@@ -4,11 +4,11 @@ mod choices;
 mod draft;
 
 use super::logs::{Log, number, row, shared, terms, written};
-use crate::language::{in_english, msg, tr};
 use crate::practice::play::Play;
 use crate::practice::problem::{Figure, Message, Part, Problem, Reason};
-use crate::protocol::value::Value;
 use crate::random::Random;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::translation::{in_english, msg, tr};
 
 /// The fields of an AppendEntries.
 struct Request {

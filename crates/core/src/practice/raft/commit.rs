@@ -2,11 +2,11 @@
 
 use super::history::History;
 use super::logs::{Log, drop_all, holders, name, names, number, row, setup, shared, terms};
-use crate::language::{in_english, msg, tr};
 use crate::practice::play::Play;
 use crate::practice::problem::{Figure, Part, Problem, Reason, yes_if, yes_or_no};
-use crate::protocol::value::Value;
 use crate::random::Random;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::translation::{in_english, msg, tr};
 
 const SERVERS: usize = 5;
 const MAJORITY: usize = 3;

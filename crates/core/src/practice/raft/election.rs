@@ -2,11 +2,11 @@
 
 use super::history::History;
 use super::logs::{Log, end, name, names, row, setup};
-use crate::language::{msg, tr};
 use crate::practice::play::Play;
 use crate::practice::problem::{Figure, Part, Problem, Reason, yes_if, yes_or_no};
 use crate::random::Random;
-use crate::wording::and_list;
+use quorarium_engine::translation::{msg, tr};
+use quorarium_engine::wording::and_list;
 
 const SERVERS: usize = 5;
 

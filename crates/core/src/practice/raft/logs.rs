@@ -2,8 +2,8 @@
 
 use crate::practice::play::Play;
 use crate::practice::problem::{Cell, LogRow};
-use crate::protocol::value::Value;
-use crate::wording::and_list;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::wording::and_list;
 
 /// The terms of a log's entries, starting at index 1.
 pub(super) type Log = Vec<u64>;

@@ -3,10 +3,10 @@
 
 use super::history::History;
 use super::logs::{Log, end, has, holders, name, names, row, setup, terms};
-use crate::language::{msg, tr};
 use crate::practice::play::Play;
 use crate::practice::problem::{Figure, Part, Problem, Reason, yes_if, yes_or_no};
 use crate::random::Random;
+use quorarium_engine::translation::{msg, tr};
 
 const SERVERS: usize = 5;
 const MAJORITY: usize = 3;

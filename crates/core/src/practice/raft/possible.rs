@@ -4,11 +4,11 @@
 mod runs;
 
 use super::logs::{HOLE, Log, end, opening, row, shared, written};
-use crate::language::tr;
 use crate::practice::play::Play;
 use crate::practice::problem::{Figure, Part, Problem, yes_if, yes_or_no};
 use crate::random::Random;
-use crate::wording::and_list;
+use quorarium_engine::translation::tr;
+use quorarium_engine::wording::and_list;
 use std::iter::repeat_n;
 
 const LABELS: [&str; 4] = ["(a)", "(b)", "(c)", "(d)"];

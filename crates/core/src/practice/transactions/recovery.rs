@@ -2,11 +2,11 @@
 //! first, and gives away nothing about the other parts.
 
 use super::run::{COORDINATOR, PARTICIPANTS, disks, interrupted, is, those_with};
-use crate::language::{in_english, msg, tr};
 use crate::practice::play::Play;
 use crate::practice::problem::{Figure, Part, Problem, Reason};
 use crate::random::Random;
-use crate::wording::and_list;
+use quorarium_engine::translation::{in_english, msg, tr};
+use quorarium_engine::wording::and_list;
 
 /// A participant that has not voted gives up on its own, but only after a prepared one has asked for the decision.
 const IDLE_TIMEOUT: &str = "set idle-timeout 600ms\n";

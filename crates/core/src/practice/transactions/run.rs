@@ -1,8 +1,8 @@
 //! A real run of two-phase commit, which stops at a random point. Its records are the state that a question shows.
 
 use crate::practice::play::Play;
-use crate::protocol::value::Value;
 use crate::random::Random;
+use quorarium_engine::protocol::value::Value;
 
 pub(super) const COORDINATOR: &str = "C1";
 pub(super) const PARTICIPANTS: [&str; 3] = ["P1", "P2", "P3"];

@@ -1,10 +1,10 @@
 //! Who wins the election? Each set of running servers holds a real Fast Leader Election.
 
 use super::ensemble::{Disk, QUORUM, SERVERS, for_each, name, names, others, run_epochs, setup};
-use crate::language::{in_english, msg, tr};
 use crate::practice::play::Play;
 use crate::practice::problem::{Figure, Part, Problem, Reason};
 use crate::random::Random;
+use quorarium_engine::translation::{in_english, msg, tr};
 
 const PARTS: usize = 3;
 

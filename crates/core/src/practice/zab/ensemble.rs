@@ -2,10 +2,10 @@
 
 use crate::practice::play::Play;
 use crate::practice::problem::{Cell, LogRow};
-use crate::protocol::command::Origin;
-use crate::protocol::value::Value;
 use crate::random::Random;
-use crate::wording::and_list;
+use quorarium_engine::protocol::command::Origin;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::wording::and_list;
 use std::fmt;
 
 pub(super) const SERVERS: usize = 5;

@@ -3,11 +3,11 @@
 use super::ensemble::{
     Disk, QUORUM, SERVERS, draw, elect, for_each, name, names, others, run_epochs, setup,
 };
-use crate::language::{in_english, msg, tr};
 use crate::practice::play::Play;
 use crate::practice::problem::{Figure, Part, Problem, Reason};
 use crate::random::Random;
-use crate::wording::and_list;
+use quorarium_engine::translation::{in_english, msg, tr};
+use quorarium_engine::wording::and_list;
 
 /// The three methods, each with the rule that selects it.
 const METHODS: [(&str, &str); 3] =

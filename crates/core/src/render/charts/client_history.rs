@@ -3,7 +3,6 @@
 pub mod dots;
 mod plan;
 
-use crate::language::{displayed, tr};
 use crate::live::style_sheets;
 use crate::render::parts::font::Font;
 use crate::render::parts::node::shortened;
@@ -13,8 +12,9 @@ use crate::render::stills::still;
 use crate::render::{Form, Frame, Point, Shape, px};
 use crate::session::Session;
 use crate::session::past::client_history::ClientHistory;
-use crate::sim::linearize::Finding;
 use plan::{Bar, PADDING, Plan};
+use quorarium_engine::sim::linearize::Finding;
+use quorarium_engine::translation::{displayed, tr};
 use std::collections::BinaryHeap;
 
 /// The styles of the shapes.

@@ -9,15 +9,15 @@ mod narrow;
 mod wide;
 mod write;
 
-use crate::language::{lookup, tr};
-use crate::protocol::inspect::Glyph;
 use crate::render::parts::node;
 use crate::render::{Frame, Shape};
 use crate::session::Session;
 use crate::session::past::transitions::Transitions;
 use crate::session::showing::scene::Scene;
-use crate::wording::and_list;
 use cycle::Cycle;
+use quorarium_engine::protocol::inspect::Glyph;
+use quorarium_engine::translation::{lookup, tr};
+use quorarium_engine::wording::and_list;
 
 /// A diagram that a lesson can ask for.
 pub struct DiagramKind {

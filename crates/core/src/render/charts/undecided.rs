@@ -1,10 +1,10 @@
 //! Plots a run between two edges, one for each value. The distance to the nearer edge is the number of steps until that
 //! value could be chosen.
 
-use crate::language::{lookup, msg, tr};
-use crate::protocol::epoch::Epoch;
 use crate::render::parts::pen::PixelPen;
 use crate::render::{Frame, Shape, hue};
+use quorarium_engine::protocol::epoch::Epoch;
+use quorarium_engine::translation::{lookup, msg, tr};
 
 /// A moment of the run.
 #[derive(Clone, Copy)]

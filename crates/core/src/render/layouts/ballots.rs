@@ -12,16 +12,17 @@ mod tests;
 
 pub(in crate::render) use table::sign_place;
 
-use super::stage::{Seen, Stage};
-use crate::language::tr;
-use crate::protocol::inspect::{BallotCell, BallotRow, RequestStatus};
+use super::stage::Stage;
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Beside, Layout};
 use crate::render::parts::pen::Pen;
+use crate::render::parts::viewpoint::Seen;
 use crate::render::parts::{partition, tally};
 use crate::render::{Frame, Shape};
 use crate::session::showing::scene::Scene;
 use plan::Plan;
+use quorarium_engine::protocol::inspect::{BallotCell, BallotRow, RequestStatus};
+use quorarium_engine::translation::tr;
 
 /// The nodes in columns, and the ballots.
 pub static BALLOTS: Stage = Stage {

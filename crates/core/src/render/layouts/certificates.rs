@@ -7,19 +7,20 @@ mod signatures;
 mod tests;
 
 use super::ring::RING;
-use super::stage::{Seen, Stage};
-use crate::language::tr;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::headline::Count;
-use crate::protocol::inspect::Signatures;
+use super::stage::Stage;
 use crate::render::parts::layout::{Beside, Bounds, Layout};
 use crate::render::parts::node::latest_view;
 use crate::render::parts::table::has_logs;
 use crate::render::parts::target::Target;
+use crate::render::parts::viewpoint::Seen;
 use crate::render::parts::{count, tally};
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::session::showing::scene::{NodeScene, Scene};
 use columns::{Column, Subject};
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::headline::Count;
+use quorarium_engine::protocol::inspect::Signatures;
+use quorarium_engine::translation::tr;
 
 pub(in crate::render) static CERTIFICATES: Stage = Stage { beside, describe, ..RING };
 

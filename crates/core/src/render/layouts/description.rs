@@ -4,10 +4,11 @@
 //! static pages and early pictures all pass it to [`Description::assemble`].
 
 use super::plain;
-use super::stage::{self, Painter, Seen, StageParams};
+use super::stage::{self, Painter};
 use crate::render::marks::emphasis::Emphasis;
 use crate::render::parts::layout::Beside;
 use crate::render::parts::target::Target;
+use crate::render::parts::viewpoint::{Seen, StageParams};
 use crate::render::{Frame, Shape};
 use crate::scenario::drawing::{PictureChoice, PictureKind};
 use crate::scenario::picture_parts::{Part, Parts};

@@ -9,19 +9,20 @@ mod plan;
 mod terminal;
 
 use super::service::{self, ServiceStages};
-use super::stage::{Seen, Stage, describe_service};
+use super::stage::{Stage, describe_service};
 use super::timeline::Lane;
-use crate::protocol::cluster::NodeId;
 use crate::render::parts::key::{Key, has_class};
 use crate::render::parts::layout::{Beside, Layout};
 use crate::render::parts::partition;
 use crate::render::parts::pen::Pen;
 use crate::render::parts::target::Target;
+use crate::render::parts::viewpoint::Seen;
 use crate::render::{Frame, Shape};
 use crate::services::etcd::view::View;
 use crate::session::showing::scene::Scene;
 use keys::KEYS;
 use plan::Plan;
+use quorarium_engine::protocol::cluster::NodeId;
 
 /// The network, the store and the logs.
 pub static ETCD: Stage = Stage { layout, beside, describe: describe_service, lanes };

@@ -1,15 +1,15 @@
 //! Tells an author about an invitation that the picture or the main button cannot show well.
 
 use super::description::Description;
-use crate::protocol::cluster::NodeSet;
 use crate::render::parts::layout::Beside;
 use crate::render::parts::target::Target;
 use crate::render::{Frame, Point};
 use crate::scenario::picture_parts::Part;
 use crate::session::Session;
-use crate::session::moves::{InvitedMove, Move};
-use crate::sim::world::World;
-use crate::wording::width_in_letters;
+use crate::session::resolving::moves::{InvitedMove, Move};
+use quorarium_engine::protocol::cluster::NodeSet;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::wording::width_in_letters;
 
 /// The most letters of a label that take no more than three lines on a phone.
 const LABEL_MAX: usize = 36;

@@ -34,9 +34,10 @@ pub use mentions::{Mention, mentions};
 pub use subjects::provide as provide_subjects;
 pub use words::renamed;
 
-use super::stage::{Painter, Stage, StageParams};
+use super::stage::{Painter, Stage};
 use crate::render::parts::layout::{Layout, tenths};
 use crate::render::parts::message::Flights;
+use crate::render::parts::viewpoint::StageParams;
 use crate::render::{Frame, Shape};
 use crate::scenario::picture_parts::Part;
 use crate::session::Session;

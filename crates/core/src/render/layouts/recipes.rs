@@ -8,11 +8,11 @@ mod tree;
 use super::service::{self, ServiceStages};
 use super::stage::{Stage, describe_service};
 use super::timeline::{Lane, Span};
-use crate::language::{msg, tr};
-use crate::protocol::cluster::NodeSet;
 use crate::services::recipe::view::View;
 use crate::session::showing::scene::Scene;
 use data::TREE;
+use quorarium_engine::protocol::cluster::NodeSet;
+use quorarium_engine::translation::{msg, tr};
 
 /// The cluster, and the tree and the clients' rows beside or below it.
 pub static RECIPES: Stage = Stage {

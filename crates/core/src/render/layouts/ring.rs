@@ -6,7 +6,6 @@ mod tests;
 
 use super::members;
 use super::stage::Stage;
-use crate::protocol::cluster::NodeSet;
 use crate::render::parts::docks::{Dock, Docks};
 use crate::render::parts::layout::{
     AROUND, Beside, Bounds, Layout, Rows, SMALL, count, outer_radius, tenths,
@@ -16,6 +15,7 @@ use crate::render::parts::{client, node, rivals, rows, table};
 use crate::render::{Anchor, Frame, Point};
 use crate::session::showing::scene::Scene;
 use polygon::Polygon;
+use quorarium_engine::protocol::cluster::NodeSet;
 
 /// The ring, the logs, and what counts.
 pub static RING: Stage = Stage {

@@ -6,8 +6,6 @@
 mod tests;
 
 use super::ballots;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::profile::Picture;
 use crate::render::marks::emphasis;
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Beside, Bounds, Layout, SMALL, count};
@@ -17,6 +15,8 @@ use crate::render::parts::{links, tally};
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::session::explaining::why_not::{Fate, Mark, RollCall, Row};
 use crate::session::showing::scene::Scene;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::profile::Picture;
 
 /// The height of a label's line, and its distance from its mark.
 const LINE: i32 = 130;

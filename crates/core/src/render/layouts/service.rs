@@ -6,12 +6,13 @@ pub(in crate::render) mod lines;
 pub(in crate::render) mod program;
 
 use super::ring::RING;
-use super::stage::{Seen, Stage};
+use super::stage::Stage;
 use crate::render::parts::layout::service::ServiceLayout;
 use crate::render::parts::layout::{Beside, Bounds, Layout, tenths};
 use crate::render::parts::pen::Pen;
 use crate::render::parts::tally;
 use crate::render::parts::target::Target;
+use crate::render::parts::viewpoint::Seen;
 use crate::render::{Frame, Shape};
 use crate::session::showing::scene::Scene;
 use cluster::Numbering;

@@ -11,7 +11,6 @@ mod labels;
 mod lanes;
 mod legend;
 
-use crate::language::tr;
 use crate::render::parts::layout::{Bounds, tenths};
 use crate::render::parts::{key, tally};
 use crate::render::{Form, Frame, Shape};
@@ -22,6 +21,7 @@ use crate::session::showing::scene::Scene;
 use crate::session::showing::space_time::SpaceTime;
 use crate::session::showing::space_time::rounds::{Column, columns};
 use lanes::Lanes;
+use quorarium_engine::translation::tr;
 
 /// The styles that the diagram needs besides those of every picture.
 pub const STYLE: &str = crate::live::style_sheets!("space-time-pictures.css");

@@ -2,15 +2,12 @@
 
 mod fetched;
 
-pub use crate::render::parts::viewpoint::{Seen, StageParams};
+use crate::render::parts::viewpoint::{Seen, StageParams};
 pub use fetched::{above_console, beside_console};
 pub use fetched::{default_server, fetch};
 
 use super::ring::RING;
 use super::timeline::Lane;
-use crate::language::tr;
-use crate::protocol::headline::in_words;
-use crate::protocol::profile::Picture;
 use crate::render::marks::consequences;
 use crate::render::parts::layout::{Beside, Bounds, Layout};
 use crate::render::parts::message::{self, Flights};
@@ -20,6 +17,9 @@ use crate::render::parts::{figures, links};
 use crate::render::{Frame, Shape};
 use crate::session::pacing::traffic::Trip;
 use crate::session::showing::scene::Scene;
+use quorarium_engine::protocol::headline::in_words;
+use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::translation::tr;
 
 /// The drawing of a protocol's cluster.
 pub struct Stage {

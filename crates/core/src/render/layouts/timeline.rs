@@ -12,18 +12,17 @@ pub mod scale;
 pub mod stops;
 
 use super::stage;
-use crate::language::displayed;
-use crate::language::{lookup, tr};
-use crate::protocol::inspect::{Glyph, Vocabulary};
-use crate::protocol::membership::Configuration;
-use crate::protocol::words::Words;
 use crate::render::parts::target::Target;
 use crate::render::{Anchor, Form, Point, Shape, px};
 use crate::session::Session;
 use crate::session::showing::scene::{BranchSummary, Scene};
-use crate::sim::consequences::Consequences;
-use crate::sim::history::{Palette, Record};
-use crate::sim::linearize::CallRecord;
+use quorarium_engine::protocol::inspect::{Glyph, Vocabulary};
+use quorarium_engine::protocol::membership::Configuration;
+use quorarium_engine::protocol::words::Words;
+use quorarium_engine::sim::consequences::Consequences;
+use quorarium_engine::sim::history::{Palette, Record};
+use quorarium_engine::sim::linearize::CallRecord;
+use quorarium_engine::translation::{displayed, lookup, tr};
 use scale::Scale;
 
 /// Below this width, in pixels, only the lane of the leaders is drawn.

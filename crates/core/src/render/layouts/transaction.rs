@@ -8,19 +8,20 @@ mod tests;
 mod waits;
 
 use super::ring::RING;
-use super::stage::{Seen, Stage};
-use crate::language::tr;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::transaction::{ParticipantView, Status};
+use super::stage::Stage;
 use crate::render::parts::docks::{Dock, Docks};
 use crate::render::parts::key::{Key, SWATCH, Sample};
 use crate::render::parts::layout::{Beside, Bounds, Layout, count};
 use crate::render::parts::node::latest_view;
 use crate::render::parts::sign::{PADLOCK, Sign};
 use crate::render::parts::table::has_logs;
+use crate::render::parts::viewpoint::Seen;
 use crate::render::parts::{client, count, partition, rows, tally};
 use crate::render::{Frame, Point, Shape};
 use crate::session::showing::scene::{NodeScene, Scene};
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::transaction::{ParticipantView, Status};
+use quorarium_engine::translation::tr;
 
 pub static TRANSACTION: Stage = Stage {
     layout,

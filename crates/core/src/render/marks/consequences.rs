@@ -1,8 +1,6 @@
 //! Marks consequences in a picture: a tag says what happened to a node or a client, or says that an entry was overwritten
 //! if its row has no room for that word.
 
-use crate::language::tr;
-use crate::protocol::epoch::Epoch;
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Bounds, Layout, count, tenths};
 use crate::render::parts::room::{Room, around};
@@ -12,6 +10,8 @@ use crate::render::parts::{client, docks, figures, node};
 use crate::render::{Anchor, Form, Length, Point, Shape};
 use crate::session::showing::consequences::Mark;
 use crate::session::showing::scene::Scene;
+use quorarium_engine::protocol::epoch::Epoch;
+use quorarium_engine::translation::tr;
 
 /// The height of a tag and its padding.
 const TAG: i32 = 240;

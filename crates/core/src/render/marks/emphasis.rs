@@ -1,11 +1,11 @@
 //! What a picture emphasizes: its subject, the count that it shows, and the extras that it draws.
 
-use crate::fleet::descriptor::RangeId;
 use crate::scenario::picture_parts::Part;
 use crate::scenario::subject::{CountChoice, Counted, Subject};
 use crate::session::showing::consequences::Mark;
 use crate::session::showing::scene::Scene;
 use crate::session::showing::subject::last_index;
+use quorarium_engine::fleet::descriptor::RangeId;
 use std::rc::Rc;
 
 /// An author's choice of count and extras. The default shows the automatic count and no extras.

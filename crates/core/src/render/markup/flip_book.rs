@@ -1,8 +1,8 @@
 //! Turns frames into an SVG that CSS animates. Each shape is defined once, and is shown for as long as it stays the same.
 
 use super::svg::{self, Canvas, Node};
-use crate::protocol::digest::Digest;
 use crate::render::{Form, Frame, Point, Shape};
+use quorarium_engine::protocol::digest::Digest;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 

@@ -4,11 +4,11 @@ use super::font::Font;
 use super::layout::{Bounds, Layout, count, length, tenths};
 use super::node::{self};
 use super::room::Room;
-use crate::language::tr;
-use crate::protocol::command::written;
-use crate::protocol::sort::sort_by_number;
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::session::showing::scene::{ClientScene, Scene};
+use quorarium_engine::protocol::command::written;
+use quorarium_engine::protocol::sort::sort_by_number;
+use quorarium_engine::translation::tr;
 
 /// The side of a client's square.
 pub(in crate::render) const SQUARE: i32 = 280;

@@ -6,13 +6,13 @@ use super::layout::{Beside, Layout, Rows};
 use super::sign::{self, Sign};
 use super::table::Tally;
 use super::{rivals, tally};
-use crate::language::tr;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::headline::{Count, CountKind};
-use crate::protocol::quorum_sizes::QuorumKind;
 use crate::render::{Anchor, Form, Length, Point, Shape};
 use crate::session::showing::scene::{MessageEnd, NodeScene, Scene};
-use crate::wording::width_in_letters;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::headline::{Count, CountKind};
+use quorarium_engine::protocol::quorum_sizes::QuorumKind;
+use quorarium_engine::translation::tr;
+use quorarium_engine::wording::width_in_letters;
 
 /// Draws what a ring counts: one tally, or one for each candidate.
 pub(in crate::render) fn of_ring(

@@ -6,9 +6,9 @@
 use super::layout::{Bounds, Layout, tenths};
 use super::room::Room;
 use super::{key, node};
-use crate::protocol::cluster::NodeId;
 use crate::render::Point;
 use crate::session::showing::scene::MessageEnd;
+use quorarium_engine::protocol::cluster::NodeId;
 
 /// The least width and the height of a card. It gets wider if its words need that.
 pub(in crate::render) const CARD: (i32, i32) = (1_520, 460);

@@ -6,10 +6,10 @@ use super::layout::{Bounds, Layout, count, tenths};
 use super::node::{self, Attention};
 use super::viewpoint::StageParams;
 use super::{key, links};
-use crate::protocol::cluster::NodeId;
-use crate::protocol::time::Micros;
 use crate::render::{Anchor, Point, Shape};
 use crate::session::showing::scene::{NodeScene, Scene};
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::time::Micros;
 
 /// The font of the speed meter.
 pub(super) const METER: Font = Font::inter(140, 600);

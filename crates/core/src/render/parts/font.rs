@@ -7,8 +7,8 @@ mod advances;
 #[cfg(test)]
 mod tests;
 
-use crate::wording::is_wide;
 use advances::{EM, INTER, MONO};
+use quorarium_engine::wording::is_wide;
 
 /// A typeface at one size and weight, which must agree with the style sheets.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -8,11 +8,11 @@ use super::node::{latest_view, time_left};
 use super::rows::is_free_below;
 use super::table::has_logs;
 use super::values;
-use crate::language::tr;
-use crate::protocol::time::Micros;
-use crate::protocol::timers::TimerKind;
 use crate::render::{Anchor, Form, Length, Point, Shape};
 use crate::session::showing::scene::{MessageEnd, NodeScene, Scene, TimerScene};
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::timers::TimerKind;
+use quorarium_engine::translation::tr;
 
 /// The height of a bar, and the space between a bar and its label.
 const BAR: i32 = 60;

@@ -8,9 +8,9 @@ pub(in crate::render) use looks::{has_class, of_cluster};
 use super::font::Font;
 use super::layout::tenths;
 use super::sign::{self, Sign};
-use crate::language::tr;
 use crate::render::{Anchor, Form, Frame, Point, Shape};
 use crate::session::showing::scene::Scene;
+use quorarium_engine::translation::tr;
 
 /// The space between two items.
 const SPACE: i32 = 140;

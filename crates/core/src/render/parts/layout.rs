@@ -10,9 +10,9 @@ use super::docks::Docks;
 use super::key::Footer;
 use super::partition::Areas;
 use super::table::{self, Table};
-use crate::protocol::cluster::NodeSet;
 use crate::render::{Anchor, Form, Frame, Point, Shape};
 use crate::scenario::phrase::NODES_MAX;
+use quorarium_engine::protocol::cluster::NodeSet;
 use service::ServiceLayout;
 
 /// The places of everything. All lengths are tenths of a pixel.

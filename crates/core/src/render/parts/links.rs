@@ -3,10 +3,10 @@
 use super::layout::{Bounds, Layout, along};
 use super::target::Target;
 use super::{client, votes};
-use crate::language::tr;
-use crate::protocol::profile::Picture;
 use crate::render::{Form, Length, Point, Shape};
 use crate::session::showing::scene::Scene;
+use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::translation::tr;
 
 /// The radius of the mark of a cut link.
 pub(in crate::render) const SCISSORS: i32 = 110;

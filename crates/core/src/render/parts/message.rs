@@ -19,10 +19,10 @@ pub(in crate::render) use card::tail;
 
 use super::layout::Layout;
 use super::room::Room;
-use crate::protocol::inspect::Glyph;
 use crate::render::Shape;
 use crate::session::pacing::traffic::Trip;
 use crate::session::showing::scene::{MessageEnd, MessageScene, Scene};
+use quorarium_engine::protocol::inspect::Glyph;
 
 /// The messages to draw in one frame.
 #[derive(Clone, Copy)]

@@ -6,15 +6,15 @@ use super::font::Font;
 use super::layout::{Bounds, Layout, SMALL, count};
 use super::selection::{self, Mark};
 use super::table::{ROLES, ROLES_SHORT};
-use crate::language::{lookup, tr};
-use crate::protocol::epoch::Epoch;
-use crate::protocol::headline::capitalised;
-use crate::protocol::inspect::{Glyph, NodeView, Vocabulary};
-use crate::protocol::membership::Standing;
-use crate::protocol::time::Micros;
-use crate::protocol::timers::TimerKind;
 use crate::render::{Anchor, Form, Length, Point, Shape, px};
 use crate::session::showing::scene::{NodeScene, Scene, TimerScene};
+use quorarium_engine::protocol::epoch::Epoch;
+use quorarium_engine::protocol::headline::capitalised;
+use quorarium_engine::protocol::inspect::{Glyph, NodeView, Vocabulary};
+use quorarium_engine::protocol::membership::Standing;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::timers::TimerKind;
+use quorarium_engine::translation::{lookup, tr};
 
 /// How a node is highlighted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -15,13 +15,14 @@ pub(in crate::render) use ring_walls::{RingWalls, distance};
 use super::count::{share, subject};
 use super::font::Font;
 use super::layout::{Beside, Bounds, Layout, tenths};
-use crate::language::{lookup, tr};
-use crate::protocol::cluster::NodeSet;
-use crate::protocol::headline::Count;
 use crate::render::{Anchor, Form, Frame, Length, Point, Shape};
-use crate::session::showing::partition::{QuorumKind, Side};
+use crate::session::showing::partition::Side;
 use crate::session::showing::scene::Scene;
 use areas::Labels;
+use quorarium_engine::protocol::cluster::NodeSet;
+use quorarium_engine::protocol::headline::Count;
+use quorarium_engine::protocol::quorum_sizes::QuorumKind;
+use quorarium_engine::translation::{lookup, tr};
 
 /// The height of a line of the legend.
 const LINE: i32 = 200;

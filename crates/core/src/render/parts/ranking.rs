@@ -5,12 +5,12 @@ use super::font::Font;
 use super::layout::{Beside, Bounds, Layout, Rows, count, tenths};
 use super::node::latest_view;
 use super::tally;
-use crate::language::{lookup, tr};
-use crate::protocol::cluster::NodeId;
-use crate::protocol::headline::CountKind;
-use crate::protocol::ranking::{Criterion, Ranking, VoteView};
 use crate::render::{Anchor, Form, Frame, Point, Shape};
 use crate::session::showing::scene::Scene;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::headline::CountKind;
+use quorarium_engine::protocol::ranking::{Criterion, Ranking, VoteView};
+use quorarium_engine::translation::{lookup, tr};
 use std::cmp::Ordering;
 
 /// The usual and the least width of a column.

@@ -4,11 +4,11 @@ use super::count::{share, signs};
 use super::font::Font;
 use super::layout::{Beside, Layout, count};
 use super::table::Tally;
-use crate::language::tr;
-use crate::protocol::headline::Count;
-use crate::protocol::sort::sort_by_number;
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::session::showing::scene::Scene;
+use quorarium_engine::protocol::headline::Count;
+use quorarium_engine::protocol::sort::sort_by_number;
+use quorarium_engine::translation::tr;
 
 /// The least and the greatest width of a column, including the gap before it.
 const COLUMN: (i32, i32) = (480, 840);

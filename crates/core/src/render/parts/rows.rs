@@ -19,14 +19,14 @@ use super::table::{TERM_LABEL, Tally};
 use super::target::Target;
 use super::viewpoint::Seen;
 use super::{count as tally, key, ranking, values};
-use crate::language::{lookup, tr};
-use crate::protocol::inspect::LogCell;
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::session::showing::consequences::Mark;
 use crate::session::showing::decided::cell_at;
 use crate::session::showing::scene::{NodeScene, Scene};
 use columns::{CellStyle, Column, GAP};
 use entry::Slot;
+use quorarium_engine::protocol::inspect::LogCell;
+use quorarium_engine::translation::{lookup, tr};
 
 /// The icon of a disk.
 pub(in crate::render) const DISK: &str =

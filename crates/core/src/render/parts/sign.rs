@@ -1,8 +1,8 @@
 //! Small signs: a padlock, a signer's initial, and for a reply a tick, a cross, three dots while it is in flight, or
 //! a word if it came too late to count.
 
-use crate::language::tr;
 use crate::render::{Anchor, Form, Length, Point, Shape};
+use quorarium_engine::translation::tr;
 
 /// A padlock that is 11 pixels wide, with its origin at its lower left corner.
 pub(in crate::render) const PADLOCK: &str =

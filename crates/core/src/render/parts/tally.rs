@@ -5,13 +5,13 @@ use super::count::{enough, needed, share, subject};
 use super::font::Font;
 use super::layout::{Bounds, count};
 use super::node::latest_view;
-use crate::language::{lookup, tr};
-use crate::protocol::cluster::NodeId;
-use crate::protocol::headline::Count;
-use crate::protocol::inspect::PhaseState;
 use crate::render::{Anchor, Form, Length, Point, Shape};
 use crate::session::showing::scene::Scene;
-use crate::wording::without_period;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::headline::Count;
+use quorarium_engine::protocol::inspect::PhaseState;
+use quorarium_engine::translation::{lookup, tr};
+use quorarium_engine::wording::without_period;
 
 /// The usual and the least width of a tally's column.
 pub(crate) const COLUMN: i32 = 1_980;

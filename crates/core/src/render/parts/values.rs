@@ -4,10 +4,10 @@ use super::font::Font;
 use super::layout::{Layout, Rows};
 use super::rows::{glow, is_free_below};
 use super::table::TERM_LABEL;
-use crate::language::tr;
-use crate::protocol::value::Value;
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::session::showing::scene::{NodeScene, Scene};
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::translation::tr;
 
 /// The width from which a stage shows the values, even if no lesson asks for them.
 const ROOMY: u32 = 1_600;

@@ -2,9 +2,9 @@
 
 use super::layout::Beside;
 use super::target::Target;
-use crate::protocol::time::Micros;
 use crate::render::Frame;
 use crate::session::showing::scene::Scene;
+use quorarium_engine::protocol::time::Micros;
 
 /// The view options of the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

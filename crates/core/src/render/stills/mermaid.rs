@@ -3,11 +3,11 @@
 //! An arrow is placed where its message arrived or was lost, so that the lines are in the order of the steps.
 
 use super::still::heading;
-use crate::language::{displayed, tr};
 use crate::session::Session;
 use crate::session::showing::scene::MessageEnd;
 use crate::session::showing::space_time::{Delivery, LaneEvent, MessagePath, SpaceTime};
-use crate::sim::event::EventKind;
+use quorarium_engine::sim::event::EventKind;
+use quorarium_engine::translation::{displayed, tr};
 use std::fmt::Write;
 
 /// The keywords of Mermaid's sequence diagrams, in lower case. A node with one of these names gets an alias.

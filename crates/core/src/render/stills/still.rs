@@ -1,9 +1,7 @@
 //! A still: one step with its description, as a standalone picture or as plain text.
 
 use super::flow::{Flow, HEADLINE, SMALL, STRONG, TITLE};
-use crate::language::{lookup, msg, tr};
 use crate::live::{current_styles, style_sheets};
-use crate::protocol::inspect::Vocabulary;
 use crate::render::layouts::description::{Assembled, Description};
 use crate::render::layouts::space_time::{self as diagram, Arrangement};
 use crate::render::layouts::stage;
@@ -15,11 +13,13 @@ use crate::render::parts::layout::Beside;
 use crate::render::parts::node;
 use crate::render::{Anchor, Form, Frame, Point, Shape, px};
 use crate::scenario::drawing::PictureKind;
-use crate::scenario::statement::AnnotationKind;
 use crate::session::Session;
 use crate::session::showing::consequences::LostWrite;
 use crate::session::showing::scene::{NodeScene, Scene};
-use crate::sim::trace::TraceLine;
+use quorarium_engine::protocol::inspect::Vocabulary;
+use quorarium_engine::sim::history::AnnotationKind;
+use quorarium_engine::sim::trace::TraceLine;
+use quorarium_engine::translation::{lookup, msg, tr};
 use std::fmt::Write;
 use std::ops::RangeInclusive;
 

@@ -1,14 +1,14 @@
 //! States as they are written on a board: `S1: 5 6 7`, `log=5 6 7`, `accepted=(10, X)` and `n_a=10 v_a=X`.
 
 use super::{lists, piece, respelled};
-use crate::protocol::cluster::numbered_name;
-use crate::protocol::given::HOLES;
-use crate::protocol::lies::Form;
-use crate::protocols::CHANGEABLE_FIELDS;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::token::{Token, TokenKind, TokenReader};
 use crate::scenario::vocabulary::NULLS;
 use crate::scenario::word::{Word, check_name, declared, is_like_a_node};
+use quorarium_engine::protocol::cluster::numbered_name;
+use quorarium_engine::protocol::given::HOLES;
+use quorarium_engine::protocol::lies::Form;
+use quorarium_engine::protocols::CHANGEABLE_FIELDS;
 
 /// The names that courses give to the number and to the value of an accepted proposal, as [`folded`] writes them.
 const ACCEPTED: [[&str; 3]; 2] =

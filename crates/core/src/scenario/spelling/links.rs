@@ -1,10 +1,10 @@
 //! Links: other arrows, several nodes at one end, and numbers for nodes.
 
 use super::{joined, lists, quantity, respelled, word_at};
-use crate::protocol::cluster::numbered_name;
 use crate::scenario::token::Token;
 use crate::scenario::word::declared::is_message;
 use crate::scenario::word::is_like_a_node;
+use quorarium_engine::protocol::cluster::numbered_name;
 
 /// Joins the parts of a link that has spaces around its arrow, and writes the arrow as `->` or `-`.
 pub(super) fn arrows(words: Vec<Token>) -> Vec<Token> {

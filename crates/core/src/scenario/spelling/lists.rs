@@ -2,10 +2,10 @@
 
 use super::command::{assignment, ends_with_assignment, starts_with_assignment};
 use super::{ascii, joined, keyword, piece, respelled};
-use crate::protocol::cluster::numbered_name;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::token::{Token, TokenKind};
 use crate::scenario::word::{check_name, declared};
+use quorarium_engine::protocol::cluster::numbered_name;
 
 /// Separates names at commas and around `|`. No name contains either, and no node is called `and`.
 pub(super) fn names(words: Vec<Token>) -> Vec<Token> {

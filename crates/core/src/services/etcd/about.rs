@@ -1,7 +1,9 @@
 //! What the other pages and the searches say about etcd and Kubernetes.
 
-use crate::language::msg;
-use crate::protocol::about::{About, Need, OptionTopic, RuleRow, Words, other_rule, safety_rule};
+use quorarium_engine::protocol::about::{
+    About, Need, OptionTopic, RuleRow, Words, other_rule, safety_rule,
+};
+use quorarium_engine::translation::msg;
 
 pub(super) const ABOUT: About = About {
     rules: RULES,

@@ -7,11 +7,11 @@ use super::kubernetes::api::{Status, Verb};
 use super::message::Message;
 use super::rules::{GIVE_UP, RECONNECT};
 use super::{Outbox, Timer};
-use crate::protocol::LinkState;
-use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::fact::facts;
-use crate::protocol::service::Payload;
-use crate::protocol::time::Micros;
+use quorarium_engine::protocol::LinkState;
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::protocol::service::Payload;
+use quorarium_engine::protocol::time::Micros;
 use std::rc::Rc;
 
 /// The shortest wait before a retry, and how often it is doubled.

@@ -8,19 +8,19 @@ use super::rules::*;
 use super::store::KeyValue;
 use super::watches::Watches;
 use super::{Outbox, Process, REQUEST_TIMEOUT, Timer, parse};
-use crate::language::{msg, tr};
 use crate::services::recipe;
+use quorarium_engine::translation::{msg, tr};
 
-use crate::protocol::cluster::NodeId;
-use crate::protocol::command::Operation;
-use crate::protocol::fact::facts;
-use crate::protocol::inspect::Inspect;
-use crate::protocol::service::{Instruction, Program};
-use crate::protocol::shared_vec::SharedVec;
-use crate::protocol::time::Micros;
-use crate::protocol::value::Value;
 use crate::services::contract::{Derived, Text, list};
 use crate::services::transcript::Transcript;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::protocol::inspect::Inspect;
+use quorarium_engine::protocol::service::{Instruction, Program};
+use quorarium_engine::protocol::shared_vec::SharedVec;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::value::Value;
 use std::rc::Rc;
 
 pub static CLIENT: Program = Program {

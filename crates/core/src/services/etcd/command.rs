@@ -1,10 +1,10 @@
 //! What can be asked of etcd, and what it answers.
 
 use super::store::KeyValue;
-use crate::protocol::service::Payload;
-use crate::protocol::time::Micros;
-use crate::protocol::value::Value;
 use crate::services::contract::list;
+use quorarium_engine::protocol::service::Payload;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::value::Value;
 use std::cmp::Ordering;
 use std::fmt;
 use std::hash::{Hash, Hasher};

@@ -4,10 +4,10 @@ use super::Etcd;
 use super::client::Client;
 use super::invariants::Ghost;
 use super::store::{KeyValue, Replica};
-use crate::protocol::cluster::NodeId;
-use crate::protocol::time::Micros;
 use crate::services::contract::Nodes;
 use crate::services::copies::{Copies, Detail, Item, Reader, ServerCopy};
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::time::Micros;
 
 pub(super) fn copies(ghost: &Ghost, nodes: &Nodes<Etcd>) -> Copies {
     let mut copies = Copies {

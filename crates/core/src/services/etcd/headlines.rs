@@ -4,14 +4,13 @@ use super::Etcd;
 use super::kubernetes::moments::{self as kubernetes, running_pods, status};
 use super::kubernetes::object::Kind;
 use super::kubernetes::{CONTROLLERS, Kubectl};
-use crate::language::{msg, tr};
-use crate::protocol::assertion::claims;
-use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::fact::facts;
-use crate::protocol::headline::About;
-use crate::protocol::headline::{Count, HeadlineFacts, asserting, in_words};
-use crate::protocol::waiting::Task;
 use crate::services::contract::{self, Headline, Said, Text};
+use quorarium_engine::protocol::assertion::claims;
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::protocol::headline::{About, Count, HeadlineFacts, asserting, in_words};
+use quorarium_engine::protocol::waiting::Task;
+use quorarium_engine::translation::{msg, tr};
 
 type Present<'w> = contract::Present<'w, Etcd>;
 

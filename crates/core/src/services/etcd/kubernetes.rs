@@ -25,8 +25,8 @@ pub(super) use controllers::EVICTION;
 pub use kubectl::Kubectl;
 pub use rules::RULES;
 
-use crate::language::{msg, tr};
-use crate::protocol::service::Program;
+use quorarium_engine::protocol::service::Program;
+use quorarium_engine::translation::{msg, tr};
 
 /// All kinds of components, in the order of their nodes.
 pub const COMPONENTS: &[&Program] = &[&KUBECTL, &API_SERVER, &CONTROLLERS, &SCHEDULER, &KUBELET];

@@ -5,15 +5,15 @@ use super::command::{Answer, Error, Outcome, Request};
 use super::rules::*;
 use super::store::Replica;
 use super::{Outbox, REQUEST_TIMEOUT, Timer};
-use crate::language::tr;
-use crate::protocol::cluster::Cluster;
-use crate::protocol::digest::Digest;
-use crate::protocol::fact::facts;
-use crate::protocol::inspect::Variable;
-use crate::protocol::service::Payload;
-use crate::protocol::time::Micros;
-use crate::protocol::value::Value;
 use crate::services::contract::{Call, table};
+use quorarium_engine::protocol::cluster::Cluster;
+use quorarium_engine::protocol::digest::Digest;
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::protocol::inspect::Variable;
+use quorarium_engine::protocol::service::Payload;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::translation::tr;
 
 #[derive(Clone, Default)]
 pub struct Lessor {

@@ -6,14 +6,14 @@ use super::copies::copies;
 use super::invariants::Ghost;
 use super::server::Server;
 use super::store::{KeyValue, Replica};
-use crate::language::msg;
-use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::service::Payload;
-use crate::protocol::time::Micros;
 use crate::services::contract::Nodes;
 use crate::services::recipe::observer::Believer;
 use crate::services::recipe::view::{Column, Node, Session, View};
 use crate::services::recipe::{Lock, Recipe, resource};
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::service::Payload;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::msg;
 
 /// The oldest key of a lock, among all clients or for one client.
 fn first<'s>(store: &'s Replica, lock: &Recipe, client: Option<&str>) -> Option<&'s KeyValue> {

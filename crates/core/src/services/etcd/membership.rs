@@ -3,17 +3,17 @@
 use super::message::Message;
 use super::rules::*;
 use super::{Outbox, STRICT_RECONFIG_CHECK, Timer};
-use crate::language::{lookup, msg};
-use crate::protocol::Protocol;
-use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
-use crate::protocol::command::Origin;
-use crate::protocol::erased::AnyMessage;
-use crate::protocol::fact::facts;
-use crate::protocol::membership::{AdminRequest, Configuration, JoinAs};
-use crate::protocol::rule::Rule;
-use crate::protocol::time::Micros;
-use crate::protocols::raft::Raft;
-use crate::protocols::raft::message::RaftMessage;
+use quorarium_engine::protocol::Protocol;
+use quorarium_engine::protocol::cluster::{Cluster, NodeId, NodeSet};
+use quorarium_engine::protocol::command::Origin;
+use quorarium_engine::protocol::erased::AnyMessage;
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::protocol::membership::{AdminRequest, Configuration, JoinAs};
+use quorarium_engine::protocol::rule::Rule;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocols::raft::Raft;
+use quorarium_engine::protocols::raft::message::RaftMessage;
+use quorarium_engine::translation::{lookup, msg};
 
 /// A peer counts as healthy once it has been connected for this long: `HealthInterval`.
 const HEALTH_INTERVAL: Micros = Micros::from_millis(5_000);

@@ -4,14 +4,14 @@ use super::command::{Answer, Outcome, Request};
 use super::kubernetes::api::{Response, Verb};
 use super::kubernetes::object::Objects;
 use super::store::KeyValue;
-use crate::protocol;
-use crate::protocol::card::Card;
-use crate::protocol::cluster::Cluster;
-use crate::protocol::epoch::Epoch;
-use crate::protocol::inspect::Inspect;
-use crate::protocol::service::Payload;
 use crate::services::contract::{Call, Text, list};
 use crate::services::recipe::resource::Write;
+use quorarium_engine::protocol;
+use quorarium_engine::protocol::card::Card;
+use quorarium_engine::protocol::cluster::Cluster;
+use quorarium_engine::protocol::epoch::Epoch;
+use quorarium_engine::protocol::inspect::Inspect;
+use quorarium_engine::protocol::service::Payload;
 use std::rc::Rc;
 
 /// A message. On a connection it begins with the client's number for the call that it belongs to.

@@ -7,15 +7,15 @@ use super::invariants::Commit;
 use super::kubernetes::moments::{self as kubernetes, CHOOSE_NODE, CREATE_PODS, PASS_EVENT};
 use super::rules::CONFIRM_READS;
 use super::store::Change;
-use crate::language::msg;
-use crate::protocol::assertion::claims;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::fact::facts;
-use crate::protocol::headline::CountKind;
-use crate::protocol::key_moment::{KeyMoment, LastStep};
-use crate::protocol::rule::Rule;
 use crate::services::contract::{self, Text};
 use crate::services::recipe::{self, Lock};
+use quorarium_engine::protocol::assertion::claims;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::protocol::headline::CountKind;
+use quorarium_engine::protocol::key_moment::{KeyMoment, LastStep};
+use quorarium_engine::protocol::rule::Rule;
+use quorarium_engine::translation::msg;
 
 type Present<'w> = contract::Present<'w, Etcd>;
 

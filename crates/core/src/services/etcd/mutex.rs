@@ -12,16 +12,16 @@ use super::message::Message;
 use super::rules::{GRANT_FOR_LOCK, KEEP_ALIVE, SESSION_DONE};
 use super::store::KeyValue;
 use super::{Outbox, REQUEST_TIMEOUT, Timer, parse};
-use crate::language::msg;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::fact::facts;
-use crate::protocol::time::Micros;
 use crate::services::recipe::rules::{
     LIST, LOOK_BEFORE_TAKING, STOP_WHEN_DISCONNECTED, WATCH_NEXT_LOWER,
 };
 use crate::services::recipe::{
     BEGIN_ANEW, Belief, Command, IS_BUSY, IS_IDLE, Lock, Token, refuse, resource,
 };
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::msg;
 use std::rc::Rc;
 
 /// The TTL that it requests, and its backoff after a failure.

@@ -5,13 +5,13 @@ use super::copies::copies;
 use super::kubernetes::object::{Kind, Object};
 use super::kubernetes::status::ClusterStatus;
 use super::kubernetes::{API_SERVER, CONTROLLERS, EVICTION, KUBELET, SCHEDULER, moments};
-use crate::language::{lookup, msg, tr};
-use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
-use crate::protocol::headline::{capitalised, in_words};
-use crate::protocol::outcome::Outcome;
-use crate::protocol::service::Program;
-use crate::protocol::time::Micros;
 use crate::services::contract;
+use quorarium_engine::protocol::cluster::{ClientId, NodeId, NodeSet};
+use quorarium_engine::protocol::headline::{capitalised, in_words};
+use quorarium_engine::protocol::outcome::Outcome;
+use quorarium_engine::protocol::service::Program;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::{lookup, msg, tr};
 
 type Present<'w> = contract::Present<'w, Etcd>;
 

@@ -1,11 +1,11 @@
 //! Reads the words of a command. What is no command is refused here, before any member sees it.
 
 use super::command::{Compare, Field, Keys, Op, Request, Txn, Watch};
-use crate::protocol::command::{CommandKind, Operation};
-use crate::protocol::service::Payload;
 use crate::scenario::command::joined;
 use crate::scenario::word::did_you_mean;
 use crate::services::words::{LITERAL, Parsed, Words};
+use quorarium_engine::protocol::command::{CommandKind, Operation};
+use quorarium_engine::protocol::service::Payload;
 use std::cmp::Ordering;
 use std::rc::Rc;
 

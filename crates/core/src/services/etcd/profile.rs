@@ -3,16 +3,16 @@
 use super::client::CLIENT;
 use super::command::Error;
 use super::{REQUEST_TIMEOUT, RESOURCE, STRICT_RECONFIG_CHECK, design_choices, kubernetes};
-use crate::language::msg;
-use crate::protocol::domain::Domain;
-use crate::protocol::phases::MessagePhase;
-use crate::protocol::profile::{Picture, Profile};
-use crate::protocol::timers::{TimerKind, TimerSpec};
-use crate::protocol::variables::{Contents, Variables};
-use crate::protocol::words::Words;
 use crate::services::dialect::Dialect;
 use crate::services::recipe::WORK;
 use crate::services::recipe::resource::FENCING;
+use quorarium_engine::protocol::domain::Domain;
+use quorarium_engine::protocol::phases::MessagePhase;
+use quorarium_engine::protocol::profile::{Picture, Profile};
+use quorarium_engine::protocol::timers::{TimerKind, TimerSpec};
+use quorarium_engine::protocol::variables::{Contents, Variables};
+use quorarium_engine::protocol::words::Words;
+use quorarium_engine::translation::msg;
 
 pub(super) const PROFILE: Profile = Profile {
     name: "etcd",

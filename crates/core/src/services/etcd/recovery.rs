@@ -2,7 +2,7 @@
 
 use super::membership::Membership;
 use super::store::Replica;
-use crate::protocol::service::Payload;
+use quorarium_engine::protocol::service::Payload;
 use std::rc::Rc;
 
 /// The replicated state of a member.

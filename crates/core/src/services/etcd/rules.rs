@@ -1,6 +1,6 @@
 //! The rules of etcd, each with the file of etcd's source code that implements it.
 
-use crate::protocol::rule::{Switch, rules, safety};
+use quorarium_engine::protocol::rule::{Switch, rules, safety};
 
 rules! {
     "etcd";

@@ -9,17 +9,17 @@ use super::rules::{self, *};
 use super::store::{KeyValue, Lease, Replica};
 use super::watchers::Watchers;
 use super::{Outbox, Process, REQUEST_TIMEOUT, Timer, parse};
-use crate::language::{msg, tr};
+use quorarium_engine::translation::{msg, tr};
 
-use crate::protocol::cluster::NodeId;
-use crate::protocol::command::{Command, Operation, Origin};
-use crate::protocol::erased::{AnyMessage, AnyNode};
-use crate::protocol::fact::facts;
-use crate::protocol::inspect::Inspect;
-use crate::protocol::service::Payload;
-use crate::protocol::time::Micros;
-use crate::protocol::value::Value;
 use crate::services::contract::{Call, Derived, Text, list, table};
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::command::{Command, Operation, Origin};
+use quorarium_engine::protocol::erased::{AnyMessage, AnyNode};
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::protocol::inspect::Inspect;
+use quorarium_engine::protocol::service::Payload;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::value::Value;
 
 /// The server of etcd.
 #[derive(Clone, Default)]

@@ -2,10 +2,10 @@
 
 use super::command::{Keys, Op, Request, Watch};
 use super::parse::from_operation;
-use crate::protocol::command::Operation;
-use crate::protocol::service::Payload;
-use crate::protocol::time::Micros;
 use crate::services::shell::quoted;
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::protocol::service::Payload;
+use quorarium_engine::protocol::time::Micros;
 
 pub(crate) const SECOND: u64 = 1_000_000;
 

@@ -6,16 +6,16 @@ use super::kubernetes::Kubectl;
 use super::kubernetes::status::ClusterStatus;
 use super::store::Store;
 use super::{Etcd, locks};
-use crate::language::tr;
-use crate::protocol::cluster::{ClientId, NodeId};
-use crate::protocol::command::written;
-use crate::protocol::service::Payload;
-use crate::protocol::shared_vec::SharedVec;
-use crate::protocol::time::Micros;
-use crate::protocol::value::Value;
 use crate::services::contract::Nodes;
 use crate::services::copies::Copies;
 use crate::services::recipe::Lock;
+use quorarium_engine::protocol::cluster::{ClientId, NodeId};
+use quorarium_engine::protocol::command::written;
+use quorarium_engine::protocol::service::Payload;
+use quorarium_engine::protocol::shared_vec::SharedVec;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::translation::tr;
 use std::rc::Rc;
 
 /// What the stage draws beside the nodes.

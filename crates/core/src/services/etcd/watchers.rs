@@ -6,14 +6,14 @@ use super::rules::*;
 use super::server::reply;
 use super::store::Replica;
 use super::{Outbox, Timer};
-use crate::language::tr;
-use crate::protocol::cluster::{Cluster, NodeId};
-use crate::protocol::digest::Digest;
-use crate::protocol::fact::facts;
-use crate::protocol::inspect::Variable;
-use crate::protocol::time::Micros;
-use crate::protocol::value::Value;
 use crate::services::contract::{Call, list};
+use quorarium_engine::protocol::cluster::{Cluster, NodeId};
+use quorarium_engine::protocol::digest::Digest;
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::protocol::inspect::Variable;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::translation::tr;
 
 #[derive(Clone, Default)]
 pub struct Watchers(pub Vec<(Call, Watch)>);

@@ -6,12 +6,12 @@ use super::command::{Answer, Error, Outcome, Request, Watch};
 use super::parse::words_of;
 use super::rules::RESUME_WATCH;
 use super::{Outbox, REQUEST_TIMEOUT, Timer};
-use crate::protocol::cluster::NodeId;
-use crate::protocol::fact::facts;
-use crate::protocol::service::{Instruction, Payload};
-use crate::protocol::time::Micros;
 use crate::scenario::command::joined;
 use crate::services::transcript::Transcript;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::protocol::service::{Instruction, Payload};
+use quorarium_engine::protocol::time::Micros;
 
 #[derive(Clone, Default)]
 pub struct Watches {

@@ -3,21 +3,21 @@
 use super::resource::{Arrival, Resource};
 use super::rules::HOLD;
 use super::{Belief, Command, Kind, Lock, Recipe};
-use crate::language::{msg, tr};
-use crate::protocol::assertion::claims;
-use crate::protocol::cluster::{ClientId, Cluster, NodeId, NodeSet};
-use crate::protocol::command::Operation;
-use crate::protocol::fact::facts;
-use crate::protocol::headline::{HeadlineFacts, asserting, capitalised, in_words};
-use crate::protocol::inspect::Variable;
-use crate::protocol::invariant::Invariant;
-use crate::protocol::key_moment::{KeyMoment, LastStep};
-use crate::protocol::outcome::Outcome;
-use crate::protocol::shared_vec::SharedVec;
-use crate::protocol::value::Value;
-use crate::protocol::waiting::Task;
 use crate::scenario::statement::RECIPE;
 use crate::services::contract::{Nodes, Present, Service, invariants};
+use quorarium_engine::protocol::assertion::claims;
+use quorarium_engine::protocol::cluster::{ClientId, Cluster, NodeId, NodeSet};
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::protocol::headline::{HeadlineFacts, asserting, capitalised, in_words};
+use quorarium_engine::protocol::inspect::Variable;
+use quorarium_engine::protocol::invariant::Invariant;
+use quorarium_engine::protocol::key_moment::{KeyMoment, LastStep};
+use quorarium_engine::protocol::outcome::Outcome;
+use quorarium_engine::protocol::shared_vec::SharedVec;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::protocol::waiting::Task;
+use quorarium_engine::translation::{msg, tr};
 
 invariants! {
     ONE_HOLDER "One Holder", "Our own rule, after ZooKeeper, Recipes: Locks",

@@ -2,14 +2,14 @@
 
 use super::Token;
 use super::rules::{FENCE, TAKE_WRITE};
-use crate::language::{msg, tr};
-use crate::protocol::cluster::{Cluster, NodeId};
-use crate::protocol::fact::facts;
-use crate::protocol::inspect::Inspect;
-use crate::protocol::options::{OptionKind, OptionSpec};
-use crate::protocol::service::Program;
-use crate::protocol::shared_vec::SharedVec;
 use crate::services::contract::{Derived, Outbox, Service, Text, list};
+use quorarium_engine::protocol::cluster::{Cluster, NodeId};
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::protocol::inspect::Inspect;
+use quorarium_engine::protocol::options::{OptionKind, OptionSpec};
+use quorarium_engine::protocol::service::Program;
+use quorarium_engine::protocol::shared_vec::SharedVec;
+use quorarium_engine::translation::{msg, tr};
 use std::rc::Rc;
 
 /// Whether the resource checks fencing tokens.

@@ -1,6 +1,6 @@
 //! The rules of the lock on every service, and of the resource that it protects.
 
-use crate::protocol::rule::{Switch, rules, safety};
+use quorarium_engine::protocol::rule::{Switch, rules, safety};
 
 rules! {
     "recipe";

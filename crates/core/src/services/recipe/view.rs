@@ -3,12 +3,12 @@
 use super::observer::{Holding, Observer};
 use super::resource::Resource;
 use super::{Belief, Kind, Lock, Recipe, Token};
-use crate::language::{fill_in, msg, tr};
-use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
-use crate::protocol::service::Payload;
-use crate::protocol::shared_vec::SharedVec;
-use crate::protocol::time::Micros;
 use crate::services::copies::Copies;
+use quorarium_engine::protocol::cluster::{Cluster, NodeId, NodeSet};
+use quorarium_engine::protocol::service::Payload;
+use quorarium_engine::protocol::shared_vec::SharedVec;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::{fill as fill_in, msg, tr};
 
 /// The rows of the picture.
 #[derive(Default)]

@@ -1,8 +1,10 @@
 //! What the other pages and the searches say about ZooKeeper and its recipes. The lock recipe of
 //! etcd shares some of these rules and options.
 
-use crate::language::msg;
-use crate::protocol::about::{About, Need, OptionTopic, RuleRow, Words, other_rule, safety_rule};
+use quorarium_engine::protocol::about::{
+    About, Need, OptionTopic, RuleRow, Words, other_rule, safety_rule,
+};
+use quorarium_engine::translation::msg;
 
 pub(super) const ABOUT: About = About {
     keywords: "Locks, fencing, service discovery",

@@ -11,18 +11,18 @@ use super::tree::{Session, Znode};
 use super::walk::Walk;
 use super::watches::Event;
 use super::{Outbox, Timer, parse};
-use crate::language::{msg, tr};
-use crate::protocol::cluster::NodeId;
-use crate::protocol::command::Operation;
-use crate::protocol::fact::facts;
-use crate::protocol::inspect::Inspect;
-use crate::protocol::service::{Instruction, Program};
-use crate::protocol::shared_vec::SharedVec;
-use crate::protocol::time::Micros;
-use crate::protocol::value::Value;
 use crate::services::contract::{Derived, list};
 use crate::services::recipe::{CONTENTION, Command, Token, resource};
 use crate::services::transcript::Transcript;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::protocol::inspect::Inspect;
+use quorarium_engine::protocol::service::{Instruction, Program};
+use quorarium_engine::protocol::shared_vec::SharedVec;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::translation::{msg, tr};
 use std::ops::ControlFlow;
 
 pub static CLIENT: Program = Program {

@@ -1,9 +1,9 @@
 //! What can be asked of ZooKeeper, and what it answers.
 
 use super::tree::{Znode, name_of};
-use crate::protocol::time::Micros;
-use crate::protocol::value::Value;
 use crate::services::contract::list;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::value::Value;
 use std::fmt;
 use std::rc::Rc;
 

@@ -6,10 +6,10 @@ use super::message::{Connect, Message};
 use super::rules::*;
 use super::tree::{Packet, Tree, Zxid};
 use super::watches::{Event, Watches};
-use crate::protocol::cluster::NodeId;
-use crate::protocol::fact::facts;
-use crate::protocol::time::Micros;
 use crate::services::contract::Text;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::protocol::time::Micros;
 
 #[derive(Clone)]
 pub struct Connection {

@@ -3,9 +3,9 @@
 use super::ZooKeeper;
 use super::invariants::{Ghost, Nodes};
 use super::tree::{Tree, Znode};
-use crate::protocol::cluster::Cluster;
 use crate::services::copies::{Copies, Detail, Item, Reader, ServerCopy};
 use crate::services::recipe::Kind;
+use quorarium_engine::protocol::cluster::Cluster;
 
 pub(super) fn copies(ghost: &Ghost, nodes: &Nodes, queue: &str) -> Copies {
     let cluster = nodes.witness.cluster();

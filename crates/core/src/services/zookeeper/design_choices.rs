@@ -1,6 +1,6 @@
 //! Where this implementation omits or departs from ZooKeeper and its recipes.
 
-use crate::protocol::design_choice::DesignChoice;
+use quorarium_engine::protocol::design_choice::DesignChoice;
 
 pub const DESIGN_CHOICES: &[DesignChoice] = &[
     DesignChoice {

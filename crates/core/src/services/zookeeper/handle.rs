@@ -9,11 +9,11 @@ use super::tree::{Packet, Session, Zxid, parent_of};
 use super::walk::Walk;
 use super::watches::{Event, Watches};
 use super::{Outbox, RENEW_SESSION, SESSION_TIMEOUT, Timer, negotiated};
-use crate::protocol::cluster::{ClientId, NodeId};
-use crate::protocol::fact::facts;
-use crate::protocol::service::Instruction;
-use crate::protocol::time::Micros;
 use crate::services::contract::Text;
+use quorarium_engine::protocol::cluster::{ClientId, NodeId};
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::protocol::service::Instruction;
+use quorarium_engine::protocol::time::Micros;
 
 /// The backoff after a server has rejected the client. The Java client waits a random time of up to a second.
 const BACK_OFF: Micros = Micros::from_millis(50);

@@ -6,12 +6,12 @@ use super::handle::{Caller, Handle, State};
 use super::invariants::clients;
 use super::rules::CLOSE_THROUGH_LOG;
 use super::view::{is_outdated, is_unaware};
-use crate::protocol::assertion::claims;
-use crate::protocol::fact::facts;
-use crate::protocol::headline::{HeadlineFacts, asserting, capitalised, in_words};
-use crate::protocol::rule::Rule;
 use crate::services::contract::{Headline, Present};
 use crate::services::recipe::Kind;
+use quorarium_engine::protocol::assertion::claims;
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::protocol::headline::{HeadlineFacts, asserting, capitalised, in_words};
+use quorarium_engine::protocol::rule::Rule;
 
 pub const HEADLINES: &[Headline<ZooKeeper>] = &[
     ("No quorum: sessions cannot expire.", |now| {

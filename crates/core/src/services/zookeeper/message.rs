@@ -3,14 +3,14 @@
 use super::command::{Outcome, Request};
 use super::tree::{Packet, Session, Zxid};
 use super::watches::{Event, Watches};
-use crate::protocol;
-use crate::protocol::card::Card;
-use crate::protocol::cluster::Cluster;
-use crate::protocol::epoch::Epoch;
-use crate::protocol::inspect::Inspect;
-use crate::protocol::time::Micros;
 use crate::services::contract::{Text, list};
 use crate::services::recipe::resource::Write;
+use quorarium_engine::protocol;
+use quorarium_engine::protocol::card::Card;
+use quorarium_engine::protocol::cluster::Cluster;
+use quorarium_engine::protocol::epoch::Epoch;
+use quorarium_engine::protocol::inspect::Inspect;
+use quorarium_engine::protocol::time::Micros;
 
 /// The number of every ping, which no other request has.
 pub const PING_XID: u64 = u64::MAX;

@@ -7,14 +7,14 @@ use super::message::EXPIRY_XID;
 use super::rules::HEAR_EVENT;
 use super::tree::{Change, Transaction};
 use super::{ZooKeeper, transaction_of};
-use crate::language::msg;
-use crate::protocol::assertion::claims;
-use crate::protocol::fact::facts;
-use crate::protocol::key_moment::{KeyMoment, LastStep};
-use crate::protocol::rule::Rule;
 use crate::services::contract::{Present, Text};
 use crate::services::recipe::Kind;
 use crate::services::recipe::rules::HOLD;
+use quorarium_engine::protocol::assertion::claims;
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::protocol::key_moment::{KeyMoment, LastStep};
+use quorarium_engine::protocol::rule::Rule;
+use quorarium_engine::translation::msg;
 
 /// The rules whose facts the moments read.
 pub const KEY_RULES: &[&Rule] = &[&HEAR_EVENT, &HOLD];

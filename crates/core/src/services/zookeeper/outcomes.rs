@@ -6,13 +6,13 @@ use super::copies::copies;
 use super::handle::{Handle, State};
 use super::invariants::clients;
 use super::view::is_outdated;
-use crate::language::tr;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::outcome::Outcome;
-use crate::protocol::time::Micros;
 use crate::services::contract::Present;
 use crate::services::recipe::{Kind, Lock};
-use crate::wording::and_list;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::outcome::Outcome;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::tr;
+use quorarium_engine::wording::and_list;
 
 pub fn all(now: &Present<ZooKeeper>) -> Vec<Outcome> {
     let readers = clients(&now.nodes).into_iter();

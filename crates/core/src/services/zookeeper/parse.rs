@@ -2,8 +2,8 @@
 
 use super::command::{Op, Path, Read, Request};
 use super::tree::parent_of;
-use crate::protocol::command::Operation;
 use crate::services::words::{Parsed, Words};
+use quorarium_engine::protocol::command::Operation;
 
 /// The forms of the commands but the first, which is for `multi` only. The first four are operations.
 const FORMS: &[&str] = &[

@@ -4,7 +4,7 @@
 
 use super::command::{Error, Outcome, Path, Read};
 use super::tree::{Change, Tree, Znode, Zxid, parent_of};
-use crate::protocol::shared_vec::SharedVec;
+use quorarium_engine::protocol::shared_vec::SharedVec;
 use std::rc::Rc;
 
 /// For each committed change, in order: its zxid, its path, and the znode that was there before.

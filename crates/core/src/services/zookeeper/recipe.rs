@@ -15,15 +15,14 @@ pub use claim::{DECISION, decision, epoch_of};
 
 use super::command::{Error, Outcome, Path, Request};
 use super::handle::{Caller, Handle, State};
-use super::parse;
-use super::{Outbox, Timer};
-use crate::language::{msg, tr};
-use crate::protocol::fact::facts;
-use crate::protocol::inspect::Inspect;
+use super::{Outbox, Timer, parse};
 use crate::services::contract::{Derived, list};
 use crate::services::recipe::{
     BEGIN_ANEW, Belief, Command, IS_BUSY, IS_IDLE, Kind, Lock, Recipe, refuse,
 };
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::protocol::inspect::Inspect;
+use quorarium_engine::translation::{msg, tr};
 use rules::REGISTER_AGAIN;
 use std::rc::Rc;
 

@@ -1,6 +1,6 @@
 //! The rules of ZooKeeper, each with the file of its source or the chapter of its guide.
 
-use crate::protocol::rule::{Switch, rules, safety};
+use quorarium_engine::protocol::rule::{Switch, rules, safety};
 
 rules! {
     "zookeeper";

@@ -8,15 +8,15 @@ use super::tracker::{Tracked, Tracker};
 use super::tree::{Change, Packet, Session, Transaction, Tree, Znode, Zxid};
 use super::watches::Event;
 use super::{Outbox, negotiated};
-use crate::language::{msg, tr};
-use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::command::Operation;
-use crate::protocol::fact::facts;
-use crate::protocol::inspect::Inspect;
-use crate::protocol::service::Payload;
-use crate::protocol::time::Micros;
-use crate::protocol::value::Value;
 use crate::services::contract::{Call, Derived, Text, list, table};
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::protocol::inspect::Inspect;
+use quorarium_engine::protocol::service::Payload;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::translation::{msg, tr};
 
 /// The server of ZooKeeper.
 #[derive(Clone, Default)]

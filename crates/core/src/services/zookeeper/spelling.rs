@@ -2,8 +2,8 @@
 
 use super::command::{Op, Read, Request};
 use super::parse::{Command, from_operation};
-use crate::protocol::command::Operation;
 use crate::services::shell::{quoted, quoted_for_zkcli};
+use quorarium_engine::protocol::command::Operation;
 
 /// The line for a command, if zkCli has one.
 pub(crate) fn spell(operation: &Operation) -> Option<String> {

@@ -4,9 +4,9 @@
 use super::rules::{CLOSE_THROUGH_LOG, EXTEND_SESSIONS};
 use super::tree::{Session, Tree};
 use super::{Outbox, TICK, Timer};
-use crate::protocol::cluster::NodeId;
-use crate::protocol::fact::facts;
-use crate::protocol::time::Micros;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::protocol::time::Micros;
 
 /// The sessions that are open, and whose end is not proposed.
 #[derive(Clone, Default, Hash)]

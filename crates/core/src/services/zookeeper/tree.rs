@@ -5,11 +5,11 @@
 
 use super::command::{Error, Op, Outcome, Path, Read, Request, brief};
 use super::znodes::Znodes;
-use crate::protocol::cluster::ClientId;
-use crate::protocol::command::Origin;
-use crate::protocol::time::Micros;
-use crate::protocol::value::Value;
 use crate::services::contract::table;
+use quorarium_engine::protocol::cluster::ClientId;
+use quorarium_engine::protocol::command::Origin;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::value::Value;
 use std::fmt;
 use std::rc::Rc;
 
@@ -327,9 +327,9 @@ pub fn number_of(path: &str) -> Option<u64> {
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
     use super::*;
-    use crate::protocol::digest::Digest;
     use proptest::collection::vec;
     use proptest::prelude::*;
+    use quorarium_engine::protocol::digest::Digest;
 
     const PATHS: [&str; 6] = ["/a", "/a/b", "/a/b/c", "/a-b", "/ab", "/ab/c"];
 

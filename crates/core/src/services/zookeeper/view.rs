@@ -9,14 +9,14 @@ use super::invariants::{Ghost, Nodes, clients};
 use super::recipe::{Program, Step, epoch_of};
 use super::server::Server;
 use super::tree::{Session, Znode, name_of, number_of, parent_of};
-use crate::language::{msg, tr};
-use crate::protocol::cluster::NodeId;
-use crate::protocol::service::Payload;
-use crate::protocol::sort::sort_by_number;
-use crate::protocol::time::Micros;
-use crate::protocol::value::Value;
 use crate::services::recipe::view::{self, Column, Node, Replica, View};
 use crate::services::recipe::{Kind, Lock, resource};
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::service::Payload;
+use quorarium_engine::protocol::sort::sort_by_number;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::translation::{msg, tr};
 
 pub fn globals(ghost: &Ghost, nodes: &Nodes) -> Vec<(&'static str, Value)> {
     let clients = clients(nodes);

@@ -2,7 +2,7 @@
 
 use super::command::{Error, Outcome, Path, Read, Request, brief};
 use super::tree::{Change, Tree, Zxid, parent_of};
-use crate::language::tr;
+use quorarium_engine::translation::tr;
 use std::fmt;
 
 /// What has happened to a znode. An event carries no further detail.

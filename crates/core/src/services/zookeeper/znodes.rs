@@ -2,8 +2,8 @@
 
 use super::command::Path;
 use super::tree::{Znode, Zxid, parent_of};
-use crate::protocol::digest::Digest;
-use crate::protocol::shared_map::SharedMap;
+use quorarium_engine::protocol::digest::Digest;
+use quorarium_engine::protocol::shared_map::SharedMap;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 

@@ -3,8 +3,9 @@
 use crate::scenario::statement::Statement;
 use crate::scenario::token;
 use crate::scenario::word::Word;
+use crate::session::Session;
+use crate::session::exporting::export::Written;
 use crate::session::opening::open::{open_observed, open_scenario};
-use crate::session::{Session, Written};
 use crate::text::normalize;
 
 /// The text in which a branch has another name. Returns `None` if the text does not have that

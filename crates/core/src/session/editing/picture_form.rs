@@ -4,16 +4,17 @@ mod actions;
 pub mod examples;
 mod stops;
 
-use crate::language::tr;
 use crate::scenario::drawing::{PictureChoice, PictureKind};
 use crate::scenario::parse::parse;
 use crate::scenario::phrase::{ClusterSpec, Members, NODES_MAX};
 use crate::scenario::picture_parts::{Part, Parts};
-use crate::scenario::statement::{AnnotationKind, Scenario, Statement};
+use crate::scenario::statement::{Scenario, Statement};
 use crate::scenario::token::in_quotes;
 use crate::session::Session;
 use crate::session::editing::reader::{SEED, fresh_text};
 use crate::session::opening::open::open_scenario;
+use quorarium_engine::sim::history::AnnotationKind;
+use quorarium_engine::translation::tr;
 use stops::{Stop, line};
 
 /// A lab that has five nodes shows two faults. A figure usually shows one, for which three are enough.

@@ -3,18 +3,20 @@
 
 use super::branches::{renamed, without};
 use crate::catalog::find_protocol;
-use crate::protocol::deferred::Deferred;
-use crate::protocol::erased::AnyProtocol;
-use crate::protocol::quorum_sizes::SIZE_OPTIONS;
-use crate::protocols::ProtocolEntry;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::evaluate::Facts;
 use crate::scenario::parse::{parse, parse_statement};
-use crate::scenario::statement::{AnnotationKind, Statement};
+use crate::scenario::statement::Statement;
 use crate::scenario::unquoted::Unquoted;
+use crate::session::Session;
+use crate::session::exporting::export::Written;
 use crate::session::resolving::facts::Context;
-use crate::session::{Session, Written};
-use crate::sim::world::Setup;
+use quorarium_engine::protocol::deferred::Deferred;
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::protocol::quorum_sizes::SIZE_OPTIONS;
+use quorarium_engine::protocols::ProtocolEntry;
+use quorarium_engine::sim::history::AnnotationKind;
+use quorarium_engine::sim::world::Setup;
 
 /// The seed of every new lab.
 pub const SEED: u32 = 7;

@@ -6,17 +6,17 @@
 mod invitations;
 mod removal;
 
-use crate::protocol::time::Micros;
 use crate::scenario::parse::{LINE_MAX, first_word};
 use crate::scenario::section;
-use crate::scenario::statement::{AnnotationKind, Statement};
+use crate::scenario::statement::Statement;
 use crate::scenario::word::Word;
 use crate::session::Session;
 use crate::session::opening::open::{OpenedScenario, open_observed};
 use crate::session::past::bookmark::Bookmark;
 use crate::session::past::stops::{Stop, group};
-use crate::sim::history::HistoryPoint;
 use crate::text::normalize;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::sim::history::{AnnotationKind, HistoryPoint};
 use std::ops::Range;
 
 /// A scenario's text and its run, seen from one step of one branch.

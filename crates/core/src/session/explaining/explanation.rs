@@ -1,16 +1,16 @@
 //! The sentence below the headline. It describes the current step, unless that would hide the reason for the headline.
 
 use super::sources::source_name;
-use crate::language::{lookup, tr};
-use crate::protocol::consequence::Consequence;
-use crate::protocol::headline::CountKind;
-use crate::protocol::rule::Rule;
 use crate::session::Session;
 use crate::session::showing::consequences::{explain, rules_off_label, unsafe_quorums};
-use crate::sim::event::EventKind;
-use crate::sim::trace::{SIMULATION, TraceLine};
-use crate::sim::world::{Breach, World};
-use crate::wording::without_period;
+use quorarium_engine::protocol::consequence::Consequence;
+use quorarium_engine::protocol::headline::CountKind;
+use quorarium_engine::protocol::rule::Rule;
+use quorarium_engine::sim::event::EventKind;
+use quorarium_engine::sim::trace::{SIMULATION, TraceLine};
+use quorarium_engine::sim::world::{Breach, World};
+use quorarium_engine::translation::{lookup, tr};
+use quorarium_engine::wording::without_period;
 
 /// How many steps back to search for the step that caused the headline.
 const SEARCHED: u64 = 32;

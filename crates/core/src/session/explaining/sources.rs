@@ -1,8 +1,8 @@
 //! Sources by the names that a student knows. Rules, JSON and the list of rules keep the short, exact form, such as "PMS §2.2".
 
 use crate::catalog::about;
-use crate::language::lookup;
-use crate::sim::trace::{SIMULATION, TraceLine};
+use quorarium_engine::sim::trace::{SIMULATION, TraceLine};
+use quorarium_engine::translation::lookup;
 
 /// The name of a rule's or an invariant's source, or its translation if it has one.
 pub fn source_name(section: &str) -> String {

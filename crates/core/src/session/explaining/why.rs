@@ -7,14 +7,14 @@ mod search;
 mod steps;
 mod violation;
 
-use crate::language::tr;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::fact::Counted;
-use crate::protocol::sort::sort_by_number;
-use crate::sim::event::Event;
-use crate::sim::history::History;
-use crate::sim::trace::{Sentence, TraceLine};
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::fact::Counted;
+use quorarium_engine::protocol::sort::sort_by_number;
+use quorarium_engine::sim::event::Event;
+use quorarium_engine::sim::history::History;
+use quorarium_engine::sim::trace::{Sentence, TraceLine};
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::tr;
 use search::Search;
 use steps::Steps;
 

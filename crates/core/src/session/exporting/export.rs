@@ -1,10 +1,5 @@
 //! A history as the text of a scenario: its set-up, its moves by message number, and the steps between them.
 
-use crate::protocol::cluster::{Cluster, NodeId};
-use crate::protocol::erased::AnyProtocol;
-use crate::protocol::membership::{AdminRequest, JoinAs};
-use crate::protocol::options::OptionValue;
-use crate::protocol::time::{Micros, display_range};
 use crate::scenario::command::CommandText;
 use crate::scenario::number::Rate;
 use crate::scenario::parse::first_word;
@@ -15,11 +10,16 @@ use crate::scenario::section;
 use crate::scenario::statement::{Place, Statement};
 use crate::scenario::word::{Mode, Switch, Word};
 use crate::session::resolving::resolve;
-use crate::sim::action::{Action, oracle_recipients};
-use crate::sim::event::EventKind;
-use crate::sim::history::{Annotation, AnnotationKind, History, HistoryPoint, NOBODY};
-use crate::sim::local::Local;
 use crate::text::normalize;
+use quorarium_engine::protocol::cluster::{Cluster, NodeId};
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::protocol::membership::{AdminRequest, JoinAs};
+use quorarium_engine::protocol::options::OptionValue;
+use quorarium_engine::protocol::time::{Micros, display_range};
+use quorarium_engine::sim::action::{Action, oracle_recipients};
+use quorarium_engine::sim::event::EventKind;
+use quorarium_engine::sim::history::{Annotation, AnnotationKind, History, HistoryPoint, NOBODY};
+use quorarium_engine::sim::local::Local;
 use std::fmt::Write;
 
 /// The history up to the present state, after these set-up lines, as a scenario that replays to the same fingerprint.

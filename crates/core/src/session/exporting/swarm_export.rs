@@ -5,12 +5,12 @@ use super::export::statement_under;
 use crate::scenario::phrase::{Link, LinkEnd, Selector};
 use crate::scenario::statement::Statement;
 use crate::scenario::word::Word;
-use crate::sim::action::Action;
-use crate::sim::network::{Endpoint, Packet};
-use crate::sim::swarm::Failure;
-use crate::sim::swarm::recovery::{CLIENT, Missing, PROBE_WRITE, RecoveryStep};
-use crate::sim::swarm::shrink::ShrunkRun;
-use crate::sim::world::{Setup, World};
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::network::{Endpoint, Packet};
+use quorarium_engine::sim::swarm::Failure;
+use quorarium_engine::sim::swarm::recovery::{CLIENT, Missing, PROBE_WRITE, RecoveryStep};
+use quorarium_engine::sim::swarm::shrink::ShrunkRun;
+use quorarium_engine::sim::world::{Setup, World};
 
 /// The scenario that leads to a failure. Where a cluster did not recover, it expects what should have come of it.
 pub fn scenario(short: &ShrunkRun, failure: Failure) -> String {

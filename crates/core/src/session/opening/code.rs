@@ -3,15 +3,14 @@
 use super::recording::Replay;
 use super::setup::{cluster_line, entry};
 use super::trust;
-use crate::catalog::custom::{compiled, replay, runtime};
-use crate::catalog::is_custom;
+use crate::catalog::custom::{compiled, is_custom, replay, runtime};
 use crate::custom::NodeCode;
-use crate::protocol::code::Fault;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::phrase::ColumnSpec;
 use crate::scenario::section::{self, Section, SectionKind};
 use crate::scenario::statement::{Scenario, Statement};
 use crate::session::Session;
+use quorarium_engine::protocol::code::Fault;
 
 const NOT_CUSTOM: &str = "only `cluster custom-raft` and `cluster custom` run your own code: change the `cluster` line, or remove the code";
 

@@ -4,17 +4,17 @@
 mod synonyms;
 
 use crate::catalog::find_protocol;
-use crate::protocol::Given;
-use crate::protocol::cluster::{Cluster, NodeId};
-use crate::protocol::domain::{Domain, Numbering};
-use crate::protocol::erased::AnyStable;
-use crate::protocol::given::{GivenState, Stated};
-use crate::protocols::questions;
 use crate::scenario::command::texts;
 use crate::scenario::diagnostic::{Cause, Diagnostic};
 use crate::scenario::phrase::GivenValue;
 use crate::scenario::word::Word;
-use crate::sim::world::{Breach, Setup, World};
+use quorarium_engine::protocol::Given;
+use quorarium_engine::protocol::cluster::{Cluster, NodeId};
+use quorarium_engine::protocol::domain::{Domain, Numbering};
+use quorarium_engine::protocol::erased::AnyStable;
+use quorarium_engine::protocol::given::{GivenState, Stated};
+use quorarium_engine::protocols::questions;
+use quorarium_engine::sim::world::{Breach, Setup, World};
 use std::rc::Rc;
 use synonyms::give_as_meant;
 pub use synonyms::meant_variables;

@@ -1,9 +1,9 @@
 //! What a session says if no run can lead to the state that it started from.
 
-use crate::language::tr;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::session::Session;
-use crate::sim::event::EventKind;
+use quorarium_engine::sim::event::EventKind;
+use quorarium_engine::translation::tr;
 
 impl Session {
     /// The reason why no run can lead to the state that the `given` lines describe.

@@ -1,10 +1,10 @@
 //! Checks the `name` and `group` lines of a scenario against its cluster.
 
-use crate::protocol::cluster::Cluster;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::drawing::Naming;
 use crate::scenario::statement::{Scenario, Statement};
 use crate::session::resolving::resolve::client_of;
+use quorarium_engine::protocol::cluster::Cluster;
 
 /// Reads the names and the groups. They may mention servers that the scenario adds later.
 pub(super) fn read(scenario: &Scenario, cluster: &Cluster) -> Result<Naming, Diagnostic> {

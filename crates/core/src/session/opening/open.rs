@@ -1,13 +1,13 @@
 //! A whole scenario opened to be looked at: everything that can be done is done, and the errors are listed.
 
 use super::setup;
-use crate::protocol::sort::sort_by_number;
 use crate::scenario::diagnostic::{Cause, Diagnostic};
 use crate::scenario::parse::parse;
 use crate::scenario::statement::{Scenario, Statement};
 use crate::scenario::unquoted;
 use crate::scenario::vocabulary::check_scenario;
 use crate::session::Session;
+use quorarium_engine::protocol::sort::sort_by_number;
 
 /// A scenario that was carried out as far as it can be.
 #[non_exhaustive]

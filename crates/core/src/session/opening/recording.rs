@@ -6,14 +6,14 @@
 use super::setup::after_setup;
 use crate::custom::NodeCode;
 use crate::custom::recording::{Recorder, Unanswered};
-use crate::protocol::code::{Code, Fault};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse;
 use crate::scenario::section;
 use crate::scenario::statement::Statement;
 use crate::session::Session;
-use crate::sim::action::Action;
-use crate::sim::world::World;
+use quorarium_engine::protocol::code::{Code, Fault};
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::world::World;
 use std::rc::Rc;
 
 /// The limit on the run that is recorded, as [`Session::limit`] counts it. The tests of an exercise have the same limit.

@@ -7,29 +7,30 @@ pub use super::given::{give, meant_variables};
 use super::{code, naming};
 use crate::catalog::{SERVICES, entries, find_protocol, words};
 use crate::custom;
-use crate::protocol::cluster::{Cluster, NodeId};
-use crate::protocol::code::SharedCode;
-use crate::protocol::erased::AnyProtocol;
-use crate::protocol::options::{OptionSpec, Settings};
-use crate::protocol::quorum_sizes::{COMMIT_QUORUM, ELECTION_QUORUM, QUORUM_OPTIONS, READ_QUORUM};
-use crate::protocol::rule::Rule;
-use crate::protocol::service::Program;
-use crate::protocols::{PROTOCOLS, ProtocolEntry};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse_line;
 use crate::scenario::phrase::{self, GivenValue};
-use crate::scenario::statement::{ALL, LEADER};
-use crate::scenario::statement::{MACHINE, MAP, Place, Scenario, Statement};
+use crate::scenario::statement::{ALL, LEADER, MACHINE, MAP, Place, Scenario, Statement};
 use crate::scenario::vocabulary::{Vocabulary, check_scenario};
 use crate::scenario::word::{Mode, Switch, Word, did_you_mean, unknown};
 use crate::session::Session;
 use crate::session::resolving::facts::unknown_among;
 use crate::session::resolving::resolve::{locals, node, node_of};
 use crate::session::resolving::typed_words::Dictionary;
-use crate::sim::local::Locals;
-use crate::sim::world::{Setup, check_setting};
-use crate::sim::{load, network};
 use litemap::LiteMap;
+use quorarium_engine::protocol::cluster::{Cluster, NodeId};
+use quorarium_engine::protocol::code::SharedCode;
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::protocol::options::{OptionSpec, Settings};
+use quorarium_engine::protocol::quorum_sizes::{
+    COMMIT_QUORUM, ELECTION_QUORUM, QUORUM_OPTIONS, READ_QUORUM,
+};
+use quorarium_engine::protocol::rule::Rule;
+use quorarium_engine::protocol::service::Program;
+use quorarium_engine::protocols::{PROTOCOLS, ProtocolEntry};
+use quorarium_engine::sim::local::Locals;
+use quorarium_engine::sim::world::{Setup, check_setting};
+use quorarium_engine::sim::{load, network};
 use std::fmt::Write;
 
 /// The error of a line that asks for many runs.

@@ -11,15 +11,15 @@ mod trip;
 pub use trip::Trip;
 
 use super::watching::{self, TRAVEL_MS};
-use crate::protocol::time::Micros;
-use crate::protocol::timers::TimerKind;
 use crate::session::Session;
 use crate::session::showing::scene::{MessageScene, Scene, message_scene, scene};
-use crate::sim::event::EventKind;
-use crate::sim::network::Packet;
-use crate::sim::world::World;
 use haste::Haste;
 use holds::Holds;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::timers::TimerKind;
+use quorarium_engine::sim::event::EventKind;
+use quorarium_engine::sim::network::Packet;
+use quorarium_engine::sim::world::World;
 
 /// The real time between two messages on one link.
 const LINK_SPACING: u64 = 200_000;

@@ -3,10 +3,10 @@
 //! A message is shown slowly enough to follow, and idle time passes quickly. The player and the timeline use the same rules,
 //! so the cursor moves evenly.
 
-use crate::protocol::time::Micros;
 use crate::session::Session;
-use crate::sim::event::EventKind;
-use crate::sim::history::Record;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::sim::event::EventKind;
+use quorarium_engine::sim::history::Record;
 use std::ops::Range;
 
 /// How long a message travels to its waiting place, in real milliseconds. Other things that the reader

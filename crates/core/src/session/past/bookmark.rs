@@ -3,7 +3,7 @@
 use crate::scenario::statement::Statement;
 use crate::scenario::word::Word;
 use crate::session::Session;
-use crate::sim::history::HistoryPoint;
+use quorarium_engine::sim::history::HistoryPoint;
 
 /// A branch and a step.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! The causal past of an event: all events that happened before it, in the sense of the happens-before relation.
 
-use crate::sim::event::EventKind;
-use crate::sim::history::{NOBODY, Record};
+use quorarium_engine::sim::event::EventKind;
+use quorarium_engine::sim::history::{NOBODY, Record};
 
 /// The maximum number of steps that the search goes back. Older steps are treated as known.
 pub const FOLLOWED_BACK: u64 = 8_192;
@@ -75,9 +75,9 @@ pub fn causal_past(branch: &[&[Record]], step: u64) -> CausalPast {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocols;
     use crate::scenario::parse::{parse, parse_statement};
     use crate::session::Session;
+    use quorarium_engine::protocols;
     use std::collections::BTreeSet;
 
     /// By the definition: the least set that is closed under what stands just before.

@@ -4,15 +4,15 @@ mod conflict;
 mod order;
 mod reason;
 
-use crate::language::{displayed, lookup, tr};
-use crate::protocol::cluster::ClientId;
-use crate::protocol::command::{CallId, Operation, Reply, written};
-use crate::protocol::profile::Guarantee;
 use crate::services::etcd::command::Keys;
 use crate::services::registers::{self, Access, only, starting_with};
 use crate::session::Session;
-use crate::sim::linearize::{self, CallRecord, Finding, access};
-use crate::sim::load;
+use quorarium_engine::protocol::cluster::ClientId;
+use quorarium_engine::protocol::command::{CallId, Operation, Reply, written};
+use quorarium_engine::protocol::profile::Guarantee;
+use quorarium_engine::sim::linearize::{self, CallRecord, Finding, access};
+use quorarium_engine::sim::load;
+use quorarium_engine::translation::{displayed, lookup, tr};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 

@@ -1,13 +1,13 @@
 //! The outcome of a command: the step in which a node first knew it to be committed, and the logs in which it stands.
 
-use crate::protocol::cluster::NodeId;
-use crate::protocol::epoch::Epoch;
-use crate::protocol::fact::Citation;
-use crate::protocol::time::Micros;
-use crate::sim::event::Event;
-use crate::sim::history::History;
-use crate::sim::trace::TraceLine;
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::epoch::Epoch;
+use quorarium_engine::protocol::fact::Citation;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::sim::event::Event;
+use quorarium_engine::sim::history::History;
+use quorarium_engine::sim::trace::TraceLine;
+use quorarium_engine::sim::world::World;
 
 /// The outcome of a command on a branch.
 #[derive(Clone, Debug, PartialEq, Eq)]

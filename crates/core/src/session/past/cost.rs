@@ -6,14 +6,14 @@
 //! its reply onward, such as commit notifications, are counted separately because the client does not wait for them. Late
 //! replies from slower nodes are counted, because the requests to them had to be sent.
 
-use crate::protocol::cluster::NodeId;
-use crate::protocol::command::CallId;
-use crate::protocol::time::Micros;
-use crate::sim::event::{Cause, Event, EventKind};
-use crate::sim::history::History;
-use crate::sim::linearize::CallRecord;
-use crate::sim::network::{Body, Endpoint};
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::command::CallId;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::sim::event::{Cause, Event, EventKind};
+use quorarium_engine::sim::history::History;
+use quorarium_engine::sim::linearize::CallRecord;
+use quorarium_engine::sim::network::{Body, Endpoint};
+use quorarium_engine::sim::world::World;
 
 /// The cost of one command.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -2,7 +2,7 @@
 
 use super::bookmark::Bookmark;
 use crate::session::Session;
-use crate::sim::action::Action;
+use quorarium_engine::sim::action::Action;
 
 impl Session {
     /// The end of each branch, if this session tells a story with a title or notes. Call it when the scenario is opened.

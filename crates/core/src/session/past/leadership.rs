@@ -1,10 +1,10 @@
 //! Who led when. Unlike the timeline's one leader, these periods overlap while a stale leader has not stepped down.
 
-use crate::protocol::cluster::NodeId;
-use crate::protocol::epoch::Epoch;
-use crate::protocol::time::Micros;
 use crate::session::Session;
-use crate::sim::trace::TraceLine;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::epoch::Epoch;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::sim::trace::TraceLine;
 
 /// A period in which a node acted as the leader.
 #[derive(Clone, Debug)]

@@ -2,7 +2,7 @@
 
 use crate::scenario::invitation::Invitation;
 use crate::session::Session;
-use crate::sim::history::AnnotationKind;
+use quorarium_engine::sim::history::AnnotationKind;
 
 /// A caption with the lines that belong to it. `T` is either their text or the number of their line.
 #[derive(Clone, Debug, PartialEq, Eq)]

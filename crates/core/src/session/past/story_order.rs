@@ -2,10 +2,9 @@
 
 use super::bookmark::Bookmark;
 use super::stops::{Stop, group};
-use crate::language::tr;
-use crate::scenario::statement::AnnotationKind;
 use crate::session::Session;
-use crate::sim::history::Branch;
+use quorarium_engine::sim::history::{AnnotationKind, Branch};
+use quorarium_engine::translation::tr;
 
 /// A stop at its place in a story.
 pub struct StoryStop<'s> {

@@ -1,9 +1,9 @@
 //! The steps in which nodes changed their role or phase.
 
-use crate::protocol::cluster::NodeId;
 use crate::session::Session;
-use crate::sim::event::{Event, EventKind};
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::sim::event::{Event, EventKind};
+use quorarium_engine::sim::world::World;
 
 /// The states that the nodes of a protocol go through, numbered from 0.
 pub(crate) struct States {

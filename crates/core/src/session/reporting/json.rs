@@ -1,12 +1,12 @@
 //! The objects that `--json` prints and JavaScript sees: one for each step, and one with the whole state.
 
 use super::runner;
-use crate::language::in_english;
-use crate::protocol::value::Value;
 use crate::session::Session;
 use crate::session::showing::scene::{MessageEnd, MessageScene, NodeScene, Scene};
-use crate::sim::network::Endpoint;
-use crate::sim::trace::TraceLine;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::sim::network::Endpoint;
+use quorarium_engine::sim::trace::TraceLine;
+use quorarium_engine::translation::in_english;
 use serde::Serialize;
 use serde_json::{Map, Value as Json};
 
@@ -26,7 +26,7 @@ pub struct Step {
     pub step: u64,
     /// Its time, in simulated microseconds.
     pub time_us: u64,
-    /// Its kind: [`crate::sim::event::EventKind::name`].
+    /// Its kind: [`quorarium_engine::sim::event::EventKind::name`].
     pub event: &'static str,
     /// The sender of the message that it is about.
     pub from: Option<String>,

@@ -9,7 +9,7 @@ use crate::session::Session;
 use crate::session::opening::open::Observer;
 use crate::session::opening::setup;
 use crate::session::warnings::{Review, Warning};
-use crate::sim::trace::TraceLine;
+use quorarium_engine::sim::trace::TraceLine;
 use serde::Serialize;
 
 /// The outcome of a scenario.

@@ -1,9 +1,9 @@
 //! Finds two nodes that have applied different entries at one index.
 
-use crate::protocol::cluster::NodeId;
-use crate::protocol::inspect::LogCell;
-use crate::protocols::questions;
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::inspect::LogCell;
+use quorarium_engine::protocols::questions;
+use quorarium_engine::sim::world::World;
 
 /// The name of the global with that index.
 pub(crate) const DIVERGED: &str = "diverged";

@@ -1,11 +1,11 @@
 //! Reads only the part of a log or of the state machine that a condition needs, so that a check after every event takes
 //! constant time however long the run is.
 
-use crate::protocol::cluster::NodeId;
-use crate::protocol::list::SharedList;
-use crate::protocol::value::Value;
 use crate::scenario::evaluate::Wanted;
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::list::SharedList;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::sim::world::World;
 use std::cell::RefCell;
 
 /// The most searches that are remembered. A scenario may have thousands of `expect` lines, each with a search of its own.

@@ -1,12 +1,12 @@
 //! Reads the field and the value of a `change`, in the notations that `given` and conditions use.
 
-use crate::protocol::erased::AnyProtocol;
-use crate::protocol::lies::{Field, Form};
 use crate::scenario::command::texts;
 use crate::scenario::phrase::GivenValue;
 use crate::scenario::spelling::given::{folded, is_nothing};
 use crate::scenario::word::Word;
-use crate::sim::action::Lie;
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::protocol::lies::{Field, Form};
+use quorarium_engine::sim::action::Lie;
 
 /// The field that a typed name stands for.
 pub(in crate::session) fn field(protocol: &dyn AnyProtocol, name: &Word) -> Option<Field> {

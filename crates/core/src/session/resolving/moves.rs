@@ -4,16 +4,17 @@ mod others;
 
 use super::resolve;
 use super::typed_words::Dictionary;
-use crate::language::{fill_in, lookup, msg, tr};
-use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
-use crate::protocol::headline::capitalised;
 use crate::scenario::invitation::Invitation;
 use crate::scenario::phrase::{MessageVerb, NodeVerb, Selector};
 use crate::scenario::recovery::DiskStatement;
-use crate::scenario::statement::{AnnotationKind, RECIPE, Statement};
+use crate::scenario::statement::{RECIPE, Statement};
 use crate::services::recipe::resource;
 use crate::session::Session;
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::{ClientId, NodeId, NodeSet};
+use quorarium_engine::protocol::headline::capitalised;
+use quorarium_engine::sim::history::AnnotationKind;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::{fill as fill_in, lookup, msg, tr};
 
 /// An action, reduced to its effect, so that a stroke around C, Cut off and `partition C | A B` are all equal.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,13 +1,13 @@
 //! Translates between the statements that act on disks and the simulation's actions.
 
 use super::resolve::node;
-use crate::protocol::cluster::{Cluster, NodeId};
-use crate::protocol::value::Value;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::recovery::DiskStatement;
 use crate::scenario::word::Word;
-use crate::sim::action::{Action, BackupAction, DiskAction};
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::{Cluster, NodeId};
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::sim::action::{Action, BackupAction, DiskAction};
+use quorarium_engine::sim::world::World;
 
 /// The word that `corrupt` accepts for a log, whatever the protocol calls it.
 const LOG: &str = "log";

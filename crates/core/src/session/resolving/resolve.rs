@@ -1,20 +1,20 @@
 //! Resolves the words of a statement to in-flight messages, directed links, clients and commands.
 
 use crate::catalog::SERVICES;
-use crate::protocol::cluster::{ClientId, Cluster, NodeId};
-use crate::protocol::command::Operation;
-use crate::protocol::options::{OptionValue, Settings};
-use crate::protocol::profile::Workload;
-use crate::protocol::time::parse_range;
 use crate::scenario::command::{CommandText, texts};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::phrase::{Link, LinkEnd, LocalOption, Selector};
 use crate::scenario::statement::{KUBECTL, RECIPE, Statement};
 use crate::scenario::word::{Word, unknown, unknown_node};
-use crate::sim::event::MessageLabel;
-use crate::sim::local::{Local, Region};
-use crate::sim::network::{CLIENT_KINDS, CLIENT_NETWORK, Endpoint};
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::{ClientId, Cluster, NodeId};
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::protocol::options::{OptionValue, Settings};
+use quorarium_engine::protocol::profile::Workload;
+use quorarium_engine::protocol::time::parse_range;
+use quorarium_engine::sim::event::MessageLabel;
+use quorarium_engine::sim::local::{Local, Region};
+use quorarium_engine::sim::network::{CLIENT_KINDS, CLIENT_NETWORK, Endpoint};
+use quorarium_engine::sim::world::World;
 
 /// The client that sends a request if the line names no client.
 pub const USUAL_CLIENT: ClientId = ClientId(1);

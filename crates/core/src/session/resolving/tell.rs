@@ -1,13 +1,13 @@
 //! The statement `tell` as an action, and back.
 
 use super::resolve::node;
-use crate::protocol::cluster::Cluster;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::phrase::GivenValue;
 use crate::scenario::statement::Statement;
 use crate::scenario::word::Word;
-use crate::sim::action::{Action, FieldValue, Told};
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::Cluster;
+use quorarium_engine::sim::action::{Action, FieldValue, Told};
+use quorarium_engine::sim::world::World;
 
 /// The action that hands this message to `to`. A message that the protocol does not have is a mistake in the text, so it is
 /// reported here and not as an impossible action.

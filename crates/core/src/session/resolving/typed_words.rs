@@ -2,15 +2,15 @@
 //! `leader` and `coordinator`, and the protocol's other names for messages and options.
 
 use crate::catalog::words;
-use crate::protocol::cluster::{Cluster, NodeId, numbered_name};
-use crate::protocol::erased::AnyProtocol;
-use crate::protocol::quorum_sizes::SIZE_OPTIONS;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::phrase::{Link, LinkEnd, Selector};
 use crate::scenario::statement::{LEADER, Statement};
 use crate::scenario::word::Word;
-use crate::sim::network::CLIENT_KINDS;
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::{Cluster, NodeId, numbered_name};
+use quorarium_engine::protocol::erased::AnyProtocol;
+use quorarium_engine::protocol::quorum_sizes::SIZE_OPTIONS;
+use quorarium_engine::sim::network::CLIENT_KINDS;
+use quorarium_engine::sim::world::World;
 
 /// What a word other than a node's name stands for.
 enum Role {

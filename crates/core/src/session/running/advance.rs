@@ -4,13 +4,13 @@ use super::budget::weight;
 use super::capacity::COMMAND_COST;
 use super::checks::actual_values;
 use super::wait::EventLoop;
-use crate::protocol::time::Micros;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::{Cause, Diagnostic};
 use crate::scenario::evaluate::Facts;
 use crate::session::Session;
-use crate::sim::action::Action;
-use crate::sim::history::History;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::history::History;
 
 /// The time limit of a `run until` that does not state one.
 pub const UNTIL_AT_MOST: Micros = Micros::from_millis(10_000);

@@ -1,13 +1,13 @@
 //! The name of a branch that an action in the past opened, which is the action itself in readable form.
 
-use crate::language::tr;
 use crate::scenario::phrase::{Link, LinkEnd, Selector};
 use crate::scenario::statement::Statement;
 use crate::scenario::word::Word;
 use crate::session::resolving::resolve;
-use crate::sim::history::NAME_MAX;
-use crate::sim::network::Endpoint;
-use crate::sim::world::World;
+use quorarium_engine::sim::history::NAME_MAX;
+use quorarium_engine::sim::network::Endpoint;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::tr;
 
 /// The maximum number of characters of a statement in a name.
 const LETTERS: usize = 48;

@@ -1,9 +1,9 @@
 //! Limits the work of one statement, or of a whole scenario from an untrusted source.
 
-use crate::protocol::time::Micros;
 use crate::scenario::condition::{Condition, Expr};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::session::Session;
+use quorarium_engine::protocol::time::Micros;
 
 /// The maximum number of events in one statement.
 pub const MOVE_MAX: u64 = 1_000_000;

@@ -2,11 +2,11 @@
 //! opened, so a lab can reopen every run that it has made.
 
 use super::budget::too_long;
-use crate::language::tr;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::session::Session;
-use crate::sim::event::Event;
-use crate::sim::history::History;
+use quorarium_engine::sim::event::Event;
+use quorarium_engine::sim::history::History;
+use quorarium_engine::translation::tr;
 
 /// The most steps on all branches of a lab's run. A costly event counts as several steps.
 pub const LAB_STEPS_MAX: u64 = 500_000;

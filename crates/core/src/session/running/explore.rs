@@ -5,7 +5,6 @@ mod goals;
 pub(crate) use goals::Goals;
 
 use super::checks::actual_values;
-use crate::protocol::rule::Rule;
 use crate::scenario::condition::{Condition, Expr};
 use crate::scenario::phrase::CheckVerb;
 use crate::scenario::vocabulary::TIMER;
@@ -13,9 +12,10 @@ use crate::session::Session;
 use crate::session::exporting::swarm_export::moves;
 use crate::session::resolving::facts::{Observed, history_has};
 use crate::session::resolving::resolve::client_of;
-use crate::sim::action::Action;
-use crate::sim::explore::Watch;
-use crate::sim::world::World;
+use quorarium_engine::protocol::rule::Rule;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::explore::Watch;
+use quorarium_engine::sim::world::World;
 use std::rc::Rc;
 
 /// The globals that are not part of a state. The search has no clock, and merges schedules that differ only in their

@@ -20,11 +20,6 @@ pub use lab::open_range;
 use super::budget::too_many_events;
 use super::checks::{Checks, Watched, require};
 use super::wait::{EventLoop, Wait};
-use crate::fleet::Fleet;
-use crate::fleet::descriptor::RangeId;
-use crate::fleet::record::run_lines;
-use crate::protocol::digest::Digest;
-use crate::protocol::time::Micros;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::evaluate::Facts;
@@ -33,6 +28,11 @@ use crate::scenario::phrase::CheckVerb;
 use crate::scenario::statement::{Place, Scenario, Statement};
 use crate::scenario::vocabulary::check_scenario;
 use crate::session::opening::setup::after_setup;
+use quorarium_engine::fleet::Fleet;
+use quorarium_engine::fleet::descriptor::RangeId;
+use quorarium_engine::fleet::record::run_lines;
+use quorarium_engine::protocol::digest::Digest;
+use quorarium_engine::protocol::time::Micros;
 use std::collections::VecDeque;
 
 /// The maximum number of events in a statement that runs without a pause.

@@ -3,10 +3,6 @@
 use super::branch_name;
 use super::checks::Watched;
 use super::wait::Wait;
-use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::membership::{AdminRequest, JoinAs};
-use crate::protocol::quorum_sizes::QuorumKind;
-use crate::protocol::timers::TimerKind;
 use crate::scenario::command::CommandText;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
@@ -14,7 +10,6 @@ use crate::scenario::evaluate::Facts;
 use crate::scenario::phrase::{
     CheckVerb, GivenValue, Joins, Link, MessageVerb, NODES_MAX, NodeVerb, Selector,
 };
-use crate::scenario::statement::AnnotationKind;
 use crate::scenario::statement::{Place, Statement};
 use crate::scenario::word::{Mode, Switch, Word, check_name, unknown};
 use crate::session::Session;
@@ -24,8 +19,13 @@ use crate::session::resolving::facts::Context;
 use crate::session::resolving::resolve::node;
 use crate::session::resolving::typed_words::Dictionary;
 use crate::session::resolving::{lie, recovery, resolve, tell};
-use crate::sim::action::Action;
-use crate::sim::event::Event;
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::membership::{AdminRequest, JoinAs};
+use quorarium_engine::protocol::quorum_sizes::QuorumKind;
+use quorarium_engine::protocol::timers::TimerKind;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::event::Event;
+use quorarium_engine::sim::history::AnnotationKind;
 use std::cell::Cell;
 
 /// The cost of opening a branch or switching to one, in steps. It copies a world and replays some steps.

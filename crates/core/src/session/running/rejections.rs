@@ -1,16 +1,16 @@
 //! The requests that a run has rejected. A rejection is an ordinary step, but it often explains why a later line fails.
 
-use crate::protocol::cluster::ClientId;
-use crate::protocol::command::{CallId, Reply};
-use crate::protocol::value::Value;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::statement::{KUBECTL, Statement};
 use crate::services::recipe::{self, rules::REFUSE};
 use crate::services::{etcd, zookeeper};
 use crate::session::Session;
-use crate::sim::event::EventKind;
-use crate::sim::linearize::CallRecord;
-use crate::wording::{first_sentence, without_period};
+use quorarium_engine::protocol::cluster::ClientId;
+use quorarium_engine::protocol::command::{CallId, Reply};
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::sim::event::EventKind;
+use quorarium_engine::sim::linearize::CallRecord;
+use quorarium_engine::wording::{first_sentence, without_period};
 use std::collections::BTreeMap;
 
 /// The most rejections that one error names.

@@ -2,8 +2,6 @@
 
 use super::fleet::FleetSession;
 use super::rejections::Requests;
-use crate::language::NameScope;
-use crate::protocol::time::Micros;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::evaluate::Facts;
@@ -12,7 +10,9 @@ use crate::session::Session;
 use crate::session::opening::open::STEPS_MAX;
 use crate::session::past::bookmark::BranchPoint;
 use crate::session::showing::scene::Scene;
-use crate::sim::history::{Annotation, AnnotationKind, HistoryPoint};
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::sim::history::{Annotation, AnnotationKind, HistoryPoint};
+use quorarium_engine::translation::NameScope;
 
 /// A simulation that performs statements and evaluates conditions, whether it is one cluster or Multi-Raft.
 pub trait Simulation {

@@ -3,7 +3,7 @@
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::statement::Statement;
 use crate::session::Session;
-use crate::sim::history::HistoryPoint;
+use quorarium_engine::sim::history::HistoryPoint;
 
 /// The most steps of one turn. The reader watches it after every move, so a longer one is as bad as an endless one.
 const STEPS_MAX: u64 = 5_000;

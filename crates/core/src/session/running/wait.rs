@@ -3,11 +3,11 @@
 //! A [`Wait`] runs one event at a time. The lab runs it to completion, and Multi-Raft resumes it in each animation frame.
 
 use super::advance::UNTIL_AT_MOST;
-use crate::protocol::time::Micros;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::evaluate::Facts;
 use crate::scenario::statement::Statement;
+use quorarium_engine::protocol::time::Micros;
 
 /// A simulation whose events a [`Wait`] can run.
 pub(in crate::session) trait EventLoop {

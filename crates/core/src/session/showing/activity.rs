@@ -1,12 +1,12 @@
 //! Says in one sentence what a service's client or component is doing.
 
 use super::scene::Scene;
-use crate::language::{fill_in, tr};
-use crate::protocol::command::in_sentence;
 use crate::services::etcd::kubernetes;
 use crate::services::recipe::{Command, resource};
 use crate::session::Session;
 use crate::session::resolving::resolve::client_of;
+use quorarium_engine::protocol::command::in_sentence;
+use quorarium_engine::translation::{fill as fill_in, tr};
 
 impl Session {
     /// The sentence for the node at this index of a scene. Returns `None` for a server.

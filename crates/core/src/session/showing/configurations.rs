@@ -1,14 +1,14 @@
 //! The configurations that a picture outlines. Each node uses the latest one in its own log, so they can differ.
 
 use super::decided::cell_at;
-use super::partition::QuorumKind;
 use super::scene::Scene;
-use crate::language::{displayed, lookup, tr};
-use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::command::CommandKind;
-use crate::protocol::inspect::{Glyph, LogCell, MemberGroup, MembersView, NodeView};
-use crate::protocol::sort::sort_by_number;
-use crate::protocol::value::Value;
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::command::CommandKind;
+use quorarium_engine::protocol::inspect::{Glyph, LogCell, MemberGroup, MembersView, NodeView};
+use quorarium_engine::protocol::quorum_sizes::QuorumKind;
+use quorarium_engine::protocol::sort::sort_by_number;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::translation::{displayed, lookup, tr};
 
 /// The most outlines in a picture. It is enough for two leaders, one of which is in a membership change.
 const OUTLINES_MAX: usize = 3;

@@ -1,15 +1,15 @@
 //! The recent consequences as a scene shows them: marks for the picture, and sentences that explain them.
 
 use super::rule_titles::rule_title;
-use crate::language::{lookup, tr};
-use crate::protocol::cluster::NodeId;
-use crate::protocol::command::{CallId, written};
-use crate::protocol::consequence::{Consequence, LostEntry, Overwrite, StaleRead};
-use crate::protocol::epoch::Epoch;
-use crate::protocol::fact::fill;
-use crate::protocol::invariant;
-use crate::protocol::value::Value;
-use crate::sim::world::{News, World};
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::command::{CallId, written};
+use quorarium_engine::protocol::consequence::{Consequence, LostEntry, Overwrite, StaleRead};
+use quorarium_engine::protocol::epoch::Epoch;
+use quorarium_engine::protocol::fact::fill;
+use quorarium_engine::protocol::invariant;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::sim::world::{News, World};
+use quorarium_engine::translation::{lookup, tr};
 
 /// The maximum number of entries or keys that a sentence lists.
 const LISTED: usize = 3;

@@ -1,8 +1,8 @@
 //! Which entries the cluster has committed or chosen, whatever each node knows about them.
 
 use super::scene::Scene;
-use crate::protocol::inspect::{BallotRow, LogCell, Vocabulary};
-use crate::protocol::profile::Workload;
+use quorarium_engine::protocol::inspect::{BallotRow, LogCell, Vocabulary};
+use quorarium_engine::protocol::profile::Workload;
 
 /// The entry with this index in a log, which may have gaps.
 pub(crate) fn cell_at(log: &[LogCell], index: u64) -> Option<&LogCell> {

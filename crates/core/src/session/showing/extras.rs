@@ -5,18 +5,18 @@ use super::partition::QuorumSize;
 use super::plain_contents::PlainContents;
 use super::plain_settings::PlainSettings;
 use super::scene::{NodeScene, Scene, heard};
-use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::command::CallId;
-use crate::protocol::headline::{Count, CountKind};
-use crate::protocol::inspect::{BallotRow, Glyph, LogCell, NodeView};
-use crate::protocol::membership::Membership;
-use crate::protocol::timers::TimerKind;
-use crate::protocol::window::Window;
-use crate::protocols::quorum::majority;
-use crate::sim::history::Palette;
-use crate::sim::local::Local;
-use crate::sim::network::Body;
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::command::CallId;
+use quorarium_engine::protocol::headline::{Count, CountKind};
+use quorarium_engine::protocol::inspect::{BallotRow, Glyph, LogCell, NodeView};
+use quorarium_engine::protocol::membership::Membership;
+use quorarium_engine::protocol::timers::TimerKind;
+use quorarium_engine::protocol::window::Window;
+use quorarium_engine::protocols::quorum::majority;
+use quorarium_engine::sim::history::Palette;
+use quorarium_engine::sim::local::Local;
+use quorarium_engine::sim::network::Body;
+use quorarium_engine::sim::world::World;
 
 /// What a scene's picture can show besides its nodes and logs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -1,8 +1,8 @@
 //! What a Byzantine node has falsified in a message, in the few words that fit on its token.
 
 use super::scene::MessageScene;
-use crate::protocol::command::written;
-use crate::protocol::value::Value;
+use quorarium_engine::protocol::command::written;
+use quorarium_engine::protocol::value::Value;
 
 /// One falsified value.
 #[derive(Clone, Debug, PartialEq, Eq)]

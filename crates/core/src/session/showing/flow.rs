@@ -1,12 +1,12 @@
 //! Where the uncommitted writes are on their way from the leader to a follower and back, and how fast writes complete.
 
 use super::scene::{MessageEnd, MessageScene, Scene};
-use crate::protocol::cluster::NodeId;
-use crate::protocol::options::OptionValue;
-use crate::protocol::quorum_sizes::QuorumKind;
-use crate::protocol::time::Micros;
-use crate::protocol::value::Value;
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::options::OptionValue;
+use quorarium_engine::protocol::quorum_sizes::QuorumKind;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::sim::world::World;
 use std::cmp::Reverse;
 
 /// The option that limits the number of entries in a message.

@@ -1,12 +1,12 @@
 //! A scene's key moment, and the tally that goes with its headline.
 
 use super::scene::{MessageScene, Scene, message_scene};
-use crate::language::tr;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::headline::Count;
-use crate::protocol::ranking::Ranking;
-use crate::protocol::rule::Rule;
-use crate::sim::world::{News, World};
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::headline::Count;
+use quorarium_engine::protocol::ranking::Ranking;
+use quorarium_engine::protocol::rule::Rule;
+use quorarium_engine::sim::world::{News, World};
+use quorarium_engine::translation::tr;
 
 /// The key moment that holds a scene's headline.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,10 +1,10 @@
 //! The ballots that still matter although a scene's highest ballots do not include them.
 
 use super::scene::NodeScene;
-use crate::protocol::epoch::Epoch;
-use crate::protocol::inspect::BallotRow;
-use crate::sim::adversary::chosen;
-use crate::sim::world::World;
+use quorarium_engine::protocol::epoch::Epoch;
+use quorarium_engine::protocol::inspect::BallotRow;
+use quorarium_engine::sim::adversary::chosen;
+use quorarium_engine::sim::world::World;
 
 /// The ballots among the `lower` ones that a node has accepted or learned last, and the first that was chosen.
 pub(in crate::session) fn of(

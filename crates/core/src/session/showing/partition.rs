@@ -1,15 +1,15 @@
 //! The sides of a network partition, and whether each side has a quorum.
 
 use super::scene::{CodeKind, NodeScene, Scene};
-use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::inspect::{Glyph, NodeView};
-use crate::protocol::leadership::Leadership;
-use crate::protocol::profile::Workload;
-use crate::protocols::quorum::majority;
 use crate::session::Session;
-use crate::sim::action::Action;
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::inspect::{Glyph, NodeView};
+use quorarium_engine::protocol::leadership::Leadership;
+use quorarium_engine::protocol::profile::Workload;
+use quorarium_engine::protocols::quorum::majority;
+use quorarium_engine::sim::action::Action;
 
-pub use crate::protocol::quorum_sizes::QuorumKind;
+use quorarium_engine::protocol::quorum_sizes::QuorumKind;
 
 /// Members that can exchange no message with any member outside the side.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,15 +1,16 @@
 //! What a scenario's `picture`, `name` and `group` lines say at the present step.
 
-use crate::language::{DisplayNames, NameScope, lookup};
-use crate::protocol::cluster::{ClientId, NodeSet};
-use crate::protocol::leadership::Leadership;
-use crate::protocol::profile::{Picture, Workload};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::drawing::{PictureChoice, PictureKind};
 use crate::scenario::picture_parts::{Part, Parts};
-use crate::scenario::statement::{AnnotationKind, Statement};
+use crate::scenario::statement::Statement;
 use crate::session::Session;
 use crate::session::resolving::resolve::client_of;
+use quorarium_engine::protocol::cluster::{ClientId, NodeSet};
+use quorarium_engine::protocol::leadership::Leadership;
+use quorarium_engine::protocol::profile::{Picture, Workload};
+use quorarium_engine::sim::history::AnnotationKind;
+use quorarium_engine::translation::{DisplayNames, NameScope, lookup};
 
 /// The parts of a plain picture that a viewer has asked for. No author has chosen any, so it has all that a lesson teaches.
 const FOR_EXPLORING: Parts =

@@ -4,15 +4,15 @@
 use super::decided::cell_at;
 use super::flow::Flow;
 use super::scene::{self, ClientScene, MessageEnd, Scene, heard};
-use crate::language::tr;
-use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
-use crate::protocol::command::written;
-use crate::protocol::profile::Picture;
 use crate::scenario::picture_parts::Part;
 use crate::services::recipe::{self, Lock};
 use crate::session::Session;
-use crate::sim::action::Action;
-use crate::sim::event::EventKind;
+use quorarium_engine::protocol::cluster::{ClientId, NodeId, NodeSet};
+use quorarium_engine::protocol::command::written;
+use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::event::EventKind;
+use quorarium_engine::translation::tr;
 
 /// The most steps that are searched for changes since the previous stop.
 const RECENT: u64 = 2_000;

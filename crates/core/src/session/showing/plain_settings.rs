@@ -2,15 +2,15 @@
 
 use super::reserved::Reserved;
 use super::scene::{NodeScene, Scene};
-use crate::language::lookup;
-use crate::protocol::command::Operation;
-use crate::protocol::profile::Picture;
 use crate::scenario::drawing::PictureKind;
 use crate::scenario::picture_parts::{Part, Parts};
-use crate::scenario::statement::AnnotationKind;
 use crate::scenario::subject::Subject;
 use crate::session::Session;
-use crate::sim::action::Action;
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::history::AnnotationKind;
+use quorarium_engine::translation::lookup;
 
 /// A scenario has no text that explains its notation, so its picture has these labels too.
 pub(crate) const LABELS: Parts = Parts::of(&[Part::Remarks, Part::IdleClients, Part::Requests]);

@@ -1,12 +1,12 @@
 //! What the stops of a story or of a lesson's part draw, taken together. The plain picture is laid out for all of it, so that
 //! nothing moves from one stop to the next.
 
-use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
-use crate::protocol::command::written;
 use crate::scenario::picture_parts::Parts;
 use crate::services::recipe::Command;
 use crate::session::Session;
-use crate::sim::action::Action;
+use quorarium_engine::protocol::cluster::{ClientId, NodeId, NodeSet};
+use quorarium_engine::protocol::command::written;
+use quorarium_engine::sim::action::Action;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Reserved {

@@ -6,33 +6,33 @@ use super::falsified::{self, Falsified};
 use super::moment::{self, MomentScene};
 use super::older_ballots;
 use super::partition::quorum_size;
-use crate::language::tr;
-use crate::protocol::card::Card;
-use crate::protocol::cluster::{MemberRole, NodeId};
-use crate::protocol::command::{CallId, Reply, written};
-use crate::protocol::epoch::Epoch;
-use crate::protocol::fact::fill;
-use crate::protocol::headline::Count;
-use crate::protocol::inspect::{
-    BallotRow, Glyph, MemberGroup, MembersView, NodeView, PhaseView, Vocabulary,
-};
-use crate::protocol::leadership::Leadership;
-use crate::protocol::options::OptionValue;
-use crate::protocol::profile::{Messages, Picture, Workload};
-use crate::protocol::quorum_sizes::QuorumSizes;
-use crate::protocol::service::{Payload, Program};
-use crate::protocol::time::Micros;
-use crate::protocol::timers::TimerKind;
-use crate::protocol::value::Value;
-use crate::protocol::window::Window;
-use crate::protocol::words::Words;
 use crate::scenario::statement::{KUBECTL, Statement};
 use crate::scenario::word::Word;
 use crate::services::recipe;
-use crate::sim::history::Palette;
-use crate::sim::network::{Body, CLIENT_KINDS, Endpoint, Packet};
-use crate::sim::world::World;
-use crate::sim::world::queries::{NodeVariable, fields};
+use quorarium_engine::protocol::card::Card;
+use quorarium_engine::protocol::cluster::{MemberRole, NodeId};
+use quorarium_engine::protocol::command::{CallId, Reply, written};
+use quorarium_engine::protocol::epoch::Epoch;
+use quorarium_engine::protocol::fact::fill;
+use quorarium_engine::protocol::headline::Count;
+use quorarium_engine::protocol::inspect::{
+    BallotRow, Glyph, MemberGroup, MembersView, NodeView, PhaseView, Vocabulary,
+};
+use quorarium_engine::protocol::leadership::Leadership;
+use quorarium_engine::protocol::options::OptionValue;
+use quorarium_engine::protocol::profile::{Messages, Picture, Workload};
+use quorarium_engine::protocol::quorum_sizes::QuorumSizes;
+use quorarium_engine::protocol::service::{Payload, Program};
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::timers::TimerKind;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::protocol::window::Window;
+use quorarium_engine::protocol::words::Words;
+use quorarium_engine::sim::history::Palette;
+use quorarium_engine::sim::network::{Body, CLIENT_KINDS, Endpoint, Packet};
+use quorarium_engine::sim::world::World;
+use quorarium_engine::sim::world::queries::{NodeVariable, fields};
+use quorarium_engine::translation::tr;
 use std::rc::Rc;
 
 /// The state after one step.

@@ -6,22 +6,22 @@ mod wording;
 pub use wording::Wording;
 
 use super::scene::{self, MessageEnd};
-use crate::language::{lookup, msg, tr};
-use crate::protocol::cluster::{ClientId, NodeId};
-use crate::protocol::command::written;
-use crate::protocol::epoch::Epoch;
-use crate::protocol::headline::Count;
-use crate::protocol::inspect::{Glyph, Vocabulary};
-use crate::protocol::phases::MessagePhase;
-use crate::protocol::profile::Workload;
-use crate::protocol::time::Micros;
-use crate::sim::client::Client;
-use crate::sim::event::{Cause, Event, EventKind, MessageLabel};
-use crate::sim::history::{History, Palette};
-use crate::sim::network::{Body, CLIENT_KINDS, CLIENT_NETWORK};
-use crate::sim::trace::TraceLine;
-use crate::sim::world::World;
-use crate::wording::{first_sentence, without_period};
+use quorarium_engine::protocol::cluster::{ClientId, NodeId};
+use quorarium_engine::protocol::command::written;
+use quorarium_engine::protocol::epoch::Epoch;
+use quorarium_engine::protocol::headline::Count;
+use quorarium_engine::protocol::inspect::{Glyph, Vocabulary};
+use quorarium_engine::protocol::phases::MessagePhase;
+use quorarium_engine::protocol::profile::Workload;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::sim::client::Client;
+use quorarium_engine::sim::event::{Cause, Event, EventKind, MessageLabel};
+use quorarium_engine::sim::history::{History, Palette};
+use quorarium_engine::sim::network::{Body, CLIENT_KINDS, CLIENT_NETWORK};
+use quorarium_engine::sim::trace::TraceLine;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::{lookup, msg, tr};
+use quorarium_engine::wording::{first_sentence, without_period};
 
 /// A section of a branch: the initial state of each node, the steps, and the messages that overlap it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -524,7 +524,7 @@ mod tests {
                 (record.time, record.kind, record.by_hand)
             );
             assert!(
-                record.node == crate::sim::history::NOBODY
+                record.node == quorarium_engine::sim::history::NOBODY
                     || usize::from(record.node) == event.node
             );
             assert!(!event.says.is_empty());

@@ -1,15 +1,15 @@
 //! Finds an author's subject or count in a scene, and says why it is not there if it is missing.
 
 use super::scene::{MessageScene, NodeScene, Scene};
-use crate::language::tr;
-use crate::protocol::command::{CommandKind, written};
-use crate::protocol::headline::{Count, CountKind};
-use crate::protocol::inspect::LogCell;
-use crate::protocol::quorum_sizes::QuorumKind;
 use crate::scenario::statement::LEADER;
 use crate::scenario::subject::{CountChoice, Counted, Subject, Topic};
 use crate::session::Session;
-use crate::sim::history::HistoryPoint;
+use quorarium_engine::protocol::command::{CommandKind, written};
+use quorarium_engine::protocol::headline::{Count, CountKind};
+use quorarium_engine::protocol::inspect::LogCell;
+use quorarium_engine::protocol::quorum_sizes::QuorumKind;
+use quorarium_engine::sim::history::HistoryPoint;
+use quorarium_engine::translation::tr;
 
 /// The maximum length of a command that a count names.
 const SHORT: usize = 9;

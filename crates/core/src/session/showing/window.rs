@@ -1,9 +1,9 @@
 //! Chooses the parts of long logs that a moving picture can show.
 
 use super::consequences::{Mark, marks};
-use crate::protocol::value::Value;
-use crate::protocol::window::Window;
-use crate::sim::world::World;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::protocol::window::Window;
+use quorarium_engine::sim::world::World;
 
 /// The number of entries at the end of each log. No picture or table shows more.
 const LATEST: u64 = 64;

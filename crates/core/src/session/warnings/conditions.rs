@@ -2,12 +2,11 @@
 
 use super::shape::{Owner, Reading, Shape};
 use super::{Linter, misleading};
-use crate::protocol::value::Value;
 use crate::scenario::condition::{Condition, Expr, Literal, Operator};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::evaluate::{Quantifier, has_variable};
-use crate::scenario::vocabulary::ROLE_ALIASES;
-use crate::scenario::vocabulary::has_own_words;
+use crate::scenario::vocabulary::{ROLE_ALIASES, has_own_words};
+use quorarium_engine::protocol::value::Value;
 
 /// The globals that always have a value.
 const ALWAYS_SET: [&str; 12] = [

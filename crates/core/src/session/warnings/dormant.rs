@@ -1,10 +1,10 @@
 //! Warns about a rule that a scenario turns off, if its settings never use that rule.
 
 use super::warning;
-use crate::protocol::rule::Rule;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::session::Session;
 use crate::session::warnings::dormant_rules::DormantRule;
+use quorarium_engine::protocol::rule::Rule;
 
 /// The rules that have been off so far.
 #[derive(Default)]

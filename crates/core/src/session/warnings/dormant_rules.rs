@@ -2,12 +2,12 @@
 //! looks harmless, although it says nothing about the rule.
 
 use crate::catalog::about;
-use crate::language::{lookup, tr};
-use crate::protocol::about::Need;
-use crate::protocol::rule::Rule;
-use crate::sim::explore::has_slow_disks;
-use crate::sim::world::World;
-use crate::wording::and_list;
+use quorarium_engine::protocol::about::Need;
+use quorarium_engine::protocol::rule::Rule;
+use quorarium_engine::sim::explore::has_slow_disks;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::{lookup, tr};
+use quorarium_engine::wording::and_list;
 
 /// A rule that is off, and what a run still needs before that makes a difference.
 #[derive(Clone, Debug, PartialEq)]

@@ -1,7 +1,6 @@
 //! Given states that are valid, but were probably meant as other states.
 
 use super::{Linter, misleading, warning};
-use crate::protocol::domain::{Domain, Numbering};
 use crate::scenario::command::texts;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse;
@@ -10,7 +9,8 @@ use crate::scenario::statement::Statement;
 use crate::scenario::word::Word;
 use crate::session::Session;
 use crate::session::opening::given::election_variables;
-use crate::wording::and_list;
+use quorarium_engine::protocol::domain::{Domain, Numbering};
+use quorarium_engine::wording::and_list;
 
 /// The warning about followers whose term was not stated, and is older than that of the given leader.
 pub(super) fn lagging_followers(text: &str, session: &Session) -> Option<Diagnostic> {

@@ -1,14 +1,14 @@
 //! What a scenario sends to its cluster. A command, a key or a client that is not among its inputs never appears in a run.
 
-use crate::machine::key_value::WORD_KEY;
-use crate::protocol::command::Operation;
-use crate::protocol::given::timestamp_key;
 use crate::scenario::command::CommandText;
 use crate::scenario::phrase::{FleetVerb, GivenValue};
 use crate::scenario::section::Section;
 use crate::scenario::spelling::given::folded;
 use crate::scenario::statement::{RECIPE, Scenario, Statement};
-use crate::sim::explore::VALUES;
+use quorarium_engine::machine::key_value::WORD_KEY;
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::protocol::given::timestamp_key;
+use quorarium_engine::sim::explore::VALUES;
 use std::collections::BTreeSet;
 
 /// The inputs of all lines of a scenario, wherever they are.

@@ -2,16 +2,16 @@
 
 use super::{Linter, misleading};
 use crate::catalog::find_protocol;
-use crate::protocol::cluster::numbered_name;
-use crate::protocol::lies::Form;
-use crate::protocol::value::COUNTER_MAX;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::phrase::GivenValue;
 use crate::scenario::spelling::command::ambiguity;
 use crate::scenario::spelling::given::is_nothing;
 use crate::scenario::word::Word;
 use crate::session::resolving::lie;
-use crate::sim::action::Lie;
+use quorarium_engine::protocol::cluster::numbered_name;
+use quorarium_engine::protocol::lies::Form;
+use quorarium_engine::protocol::value::COUNTER_MAX;
+use quorarium_engine::sim::action::Lie;
 
 impl Linter<'_> {
     /// The error about the value of a `change`, unless the scenario uses that value elsewhere.

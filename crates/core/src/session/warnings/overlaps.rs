@@ -4,11 +4,11 @@
 //! so the earlier request is lost if the later one overtakes it.
 
 use super::{WARNINGS_MAX, warning};
-use crate::protocol::cluster::ClientId;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::statement::Statement;
 use crate::session::Session;
 use crate::session::resolving::resolve::{USUAL_CLIENT, client_of};
+use quorarium_engine::protocol::cluster::ClientId;
 use std::collections::BTreeMap;
 
 #[derive(Default)]

@@ -2,19 +2,18 @@
 
 use super::Linter;
 use crate::custom;
-use crate::fleet::descriptor::RangeId;
-use crate::protocol::domain::{Domain, Numbering};
-use crate::protocol::value::Value;
-use crate::protocol::variables::Contents;
 use crate::scenario::condition::{Path, PathSegment};
 use crate::scenario::evaluate::{Quantifier, has_variable};
 use crate::scenario::section::SectionKind;
 use crate::scenario::statement::{KUBECTL, LEADER};
-use crate::scenario::vocabulary::NEXT_LEADER;
-use crate::scenario::vocabulary::meant_variable;
+use crate::scenario::vocabulary::{NEXT_LEADER, meant_variable};
 use crate::scenario::word::did_you_mean;
 use crate::session::resolving::divergence::DIVERGED;
 use crate::session::resolving::resolve::client_of;
+use quorarium_engine::fleet::descriptor::RangeId;
+use quorarium_engine::protocol::domain::{Domain, Numbering};
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::protocol::variables::Contents;
 
 /// The values of a variable, other than `none`.
 #[derive(Clone, PartialEq)]

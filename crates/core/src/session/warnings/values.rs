@@ -2,15 +2,15 @@
 
 use super::Linter;
 use super::shape::Shape;
-use crate::protocol::domain::Numbering;
-use crate::protocol::profile::Workload;
-use crate::protocol::time::Micros;
-use crate::protocol::value::Value;
 use crate::scenario::condition::Literal;
 use crate::scenario::section::SectionKind;
 use crate::scenario::spelling::command::assignment;
 use crate::scenario::spelling::quantity;
 use crate::scenario::word::did_you_mean;
+use quorarium_engine::protocol::domain::Numbering;
+use quorarium_engine::protocol::profile::Workload;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::value::Value;
 
 /// Words that people use for the reply to a successful write.
 const SUCCESS: [&str; 6] = ["done", "ok", "success", "ack", "committed", "true"];

@@ -1,9 +1,10 @@
 //! The rules and the design choices, as places in the manual that Search can open.
 
 use super::Place;
-use crate::protocol::rule::Rule;
+use crate::catalog;
 use crate::static_pages::manual::anchors;
-use crate::{catalog, fleet};
+use quorarium_engine::fleet;
+use quorarium_engine::protocol::rule::Rule;
 use std::collections::BTreeSet;
 
 const PAGE: &str = "./learn/manual/rules.html";

@@ -3,7 +3,7 @@
 use super::{Ending, OVERDUE_US, Observation, WINDOW_US};
 use crate::trace::telling::{names, seconds};
 use crate::trace::{At, Call, Claim, Event, Kind, What};
-use crate::wording::plural;
+use quorarium_engine::wording::plural;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A correct Raft may need a few elections, which take this long.

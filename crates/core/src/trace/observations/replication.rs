@@ -3,7 +3,7 @@
 use super::{Ending, OVERDUE_US, Observation};
 use crate::trace::telling::seconds;
 use crate::trace::{At, Call, Claim, Kind};
-use crate::wording::plural;
+use quorarium_engine::wording::plural;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A correct leader sends a request again after a loss or an election, but not for this many round trips.

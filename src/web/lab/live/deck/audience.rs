@@ -7,7 +7,7 @@ use crate::web::lab::state::reader::is_story;
 use crate::web::player::address::packed;
 use crate::web::present::story::for_audience;
 use quorarium_core::link::{Link, Query};
-use quorarium_core::protocol::digest::Digest;
+use quorarium_engine::protocol::digest::Digest;
 use std::cell::OnceCell;
 use std::rc::Rc;
 

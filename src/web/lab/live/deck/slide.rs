@@ -1,6 +1,7 @@
 //! The slide of a lab.
 
 use super::audience;
+use crate::web::icons;
 use crate::web::lab::live::LiveLab;
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::reader::cues::{Place, Words};
@@ -18,8 +19,8 @@ use crate::web::present::slide::{Layout, band, words};
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::svg::image;
 use crate::web::widgets::transport::button;
-use quorarium_core::language::{lookup, tr};
-use quorarium_core::session::consequences::LostWrite;
+use quorarium_core::session::showing::consequences::LostWrite;
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 /// What a deck puts on a lab's slide.
@@ -106,7 +107,7 @@ pub fn slide(lab: &LiveLab, extras: Extras, notes: NotesUpdate) -> Slide {
         },
     };
     let buttons =
-        button("ib", lookup(state.run.shown.scene.request_label()), icon::CLIENT, "sheet request");
+        button("ib", lookup(state.run.shown.scene.request_label()), icons::CLIENT, "sheet request");
     let notes = NotesUpdate { picture: small_picture(lab, is_asking), ..notes };
     Slide { layout, notes, buttons }
 }
@@ -190,13 +191,13 @@ fn invariants(state: &LabState, story: Option<&Place>) -> Html {
     match broken.is_empty() {
         true if story.is_some() => Html::default(),
         true => html! {
-            <p class="hold">{ icon(icon::TICK) }{ match lines.len() {
+            <p class="hold">{ icon(icons::TICK) }{ match lines.len() {
                 1 => tr!("1 invariant holds").to_string(),
                 count => tr!("{count} invariants hold", count),
             } }</p>
         },
         false => html! {
-            <p class="hold bad">{ icon(icon::CROSS) }{ tr!("{invariants} violated", invariants = broken.join(", ")) }</p>
+            <p class="hold bad">{ icon(icons::CROSS) }{ tr!("{invariants} violated", invariants = broken.join(", ")) }</p>
         },
     }
 }

@@ -1,8 +1,7 @@
 //! The commands of the panel: changing the question, starting and stopping its search, and keeping it in the address.
 
-use crate::web::action::Commands;
-use crate::web::action::UiAction;
 use crate::web::action::commands::commands;
+use crate::web::action::{Commands, UiAction};
 use crate::web::lab::state::LabState;
 use quorarium_core::ask::draft::Draft;
 use quorarium_core::ask::plan::Plan;
@@ -12,8 +11,8 @@ use quorarium_core::ask::topics::Topics;
 use quorarium_core::assist::values::Values;
 use quorarium_core::find::reach::{Bounds, Report};
 use quorarium_core::link;
-use quorarium_core::session::bookmark::Bookmark;
-use quorarium_core::session::dormant_rules::DormantRule;
+use quorarium_core::session::past::bookmark::Bookmark;
+use quorarium_core::session::warnings::dormant_rules::DormantRule;
 use std::rc::Rc;
 
 commands! {

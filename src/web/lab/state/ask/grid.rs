@@ -4,7 +4,7 @@ use crate::web::lab::state::LabState;
 use crate::web::lab::state::sharing::Origin;
 use crate::web::lab::state::story::StoryTab;
 use quorarium_core::ask::grid::Grid;
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 
 impl LabState {
     /// Opens the grid, with what the reader last typed unless the run starts from another state by now.

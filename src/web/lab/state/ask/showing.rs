@@ -6,15 +6,15 @@ use quorarium_core::ask::roll_call;
 use quorarium_core::ask::search::{Search, Verdict};
 use quorarium_core::ask::topics::Topics;
 use quorarium_core::find::reach::Schedule;
-use quorarium_core::language::tr;
-use quorarium_core::render::emphasis::Emphasis;
-use quorarium_core::render::target::Target;
+use quorarium_core::render::marks::emphasis::Emphasis;
+use quorarium_core::render::parts::target::Target;
 use quorarium_core::scenario::diagnostic::Diagnostic;
 use quorarium_core::scenario::parse::parse_statement;
 use quorarium_core::session::Session;
-use quorarium_core::session::bookmark::{Bookmark, BranchPoint};
-use quorarium_core::sim::event::EventKind;
-use quorarium_core::sim::world::World;
+use quorarium_core::session::past::bookmark::{Bookmark, BranchPoint};
+use quorarium_engine::sim::event::EventKind;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::tr;
 use std::rc::Rc;
 
 /// The maximum number of characters of a condition in the name of a branch.

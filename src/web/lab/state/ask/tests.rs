@@ -6,7 +6,7 @@ mod answers;
 use super::commands::{Command, update};
 use crate::sweep;
 use crate::web::lab::state::sharing::ScenarioText;
-use crate::web::lab::state::{LabState, SEED, open_session};
+use crate::web::lab::state::{LabState, open_session};
 use answers::{ACCEPTED, ANSWERS, FORGETFUL, LECTURE};
 use quorarium_core::ask::grid::Column;
 use quorarium_core::ask::search::{Search, Verdict};
@@ -14,10 +14,11 @@ use quorarium_core::find::inquiry::Inquiry;
 use quorarium_core::find::reach::{Answer, Report};
 use quorarium_core::link::Link;
 use quorarium_core::presets::PRESETS;
-use quorarium_core::protocols::PROTOCOLS;
-use quorarium_core::render::target::Target;
-use quorarium_core::session::open::open_scenario;
-use quorarium_core::session::why_not::Fate;
+use quorarium_core::render::parts::target::Target;
+use quorarium_core::session::editing::reader::SEED;
+use quorarium_core::session::explaining::why_not::Fate;
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_engine::protocols::PROTOCOLS;
 
 /// Three servers of which S2 can still be elected, and S3 cannot.
 const THREE: &str = "cluster raft S1 S2 S3

@@ -4,12 +4,13 @@ use super::{Aside, Typed};
 use crate::web::action::UiAction;
 use crate::web::action::commands::commands;
 use crate::web::lab::state::LabState;
-use quorarium_core::console::{Line, LineKind, Plan, Rejection, Terminal, without_prompt};
-use quorarium_core::protocol::cluster::NodeId;
-use quorarium_core::protocol::time::Micros;
-use quorarium_core::protocol::value::Value;
-use quorarium_core::sim::event::EventKind;
-use quorarium_core::sim::world::World;
+use quorarium_core::console::{Line, LineKind, Plan, Rejection, Terminal};
+use quorarium_core::services::shell::without_prompt;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::sim::event::EventKind;
+use quorarium_engine::sim::world::World;
 
 /// How long the console waits for a reply, which is longer than any client's default timeout.
 const REPLY_WAIT: Micros = Micros::from_millis(5_000);

@@ -4,7 +4,7 @@
 use super::{Aside, Console, Typed};
 use quorarium_core::console::LineKind;
 use quorarium_core::link::Query;
-use quorarium_core::protocol::cluster::NodeId;
+use quorarium_engine::protocol::cluster::NodeId;
 
 /// The most asides that are kept, because `help` alone prints several kilobytes.
 const ASIDES_MAX: usize = 50;

@@ -10,7 +10,7 @@ use super::commands::{self, ConsoleCommand};
 use crate::web::action::UiAction;
 use crate::web::lab::state::LabState;
 use quorarium_core::console::LineKind;
-use quorarium_core::session::open::open_scenario;
+use quorarium_core::session::opening::open::open_scenario;
 
 fn lab(scenario: &str) -> LabState {
     let mut state = LabState::new(open_scenario(scenario).unwrap().session);

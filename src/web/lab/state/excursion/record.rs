@@ -6,9 +6,9 @@
 use super::{Excursion, Trail, Turn};
 use crate::web::lab::state::LabState;
 use quorarium_core::link::Query;
-use quorarium_core::session::bookmark::Bookmark;
-use quorarium_core::session::why_not::Span;
-use quorarium_core::sim::history::HistoryPoint;
+use quorarium_core::session::explaining::why_not::Span;
+use quorarium_core::session::past::bookmark::Bookmark;
+use quorarium_engine::sim::history::HistoryPoint;
 
 const VERSION: &str = "1";
 

@@ -3,11 +3,11 @@
 use super::{Excursion, Turn};
 use crate::web::action::UiAction;
 use crate::web::lab::state::LabState;
-use quorarium_core::language::tr;
-use quorarium_core::protocol::time::Micros;
-use quorarium_core::session::watching;
-use quorarium_core::session::why_not::{WhatIf, Wording};
-use quorarium_core::wording::with_period;
+use quorarium_core::session::explaining::why_not::{WhatIf, Wording};
+use quorarium_core::session::pacing::watching;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::tr;
+use quorarium_engine::wording::with_period;
 
 /// The reader is told how much simulated time has passed once it is more than this.
 const WORTH_TELLING: Micros = Micros::from_millis(1_500);

@@ -5,11 +5,12 @@ use crate::web::action::UiAction;
 use crate::web::lab::state::console::commands::{self, ConsoleCommand};
 use crate::web::lab::state::suggestions::suggestions;
 use crate::web::lab::state::{LabState, fresh_text};
-use quorarium_core::catalog::{entries, is_custom};
+use quorarium_core::catalog::custom::is_custom;
+use quorarium_core::catalog::entries;
 use quorarium_core::link::ready::READY_LABS;
-use quorarium_core::render::target::Target;
-use quorarium_core::session::open::open_scenario;
-use quorarium_core::sim::event::EventKind;
+use quorarium_core::render::parts::target::Target;
+use quorarium_core::session::opening::open::open_scenario;
+use quorarium_engine::sim::event::EventKind;
 
 const FRAME_MS: f64 = 40.0;
 

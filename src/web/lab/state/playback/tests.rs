@@ -7,9 +7,9 @@ use crate::web::action::UiAction;
 use crate::web::lab::state::LabState;
 use crate::web::pace::Speed;
 use quorarium_core::presets::PRESETS;
-use quorarium_core::protocol::headline::Count;
-use quorarium_core::session::runner::end_of_scenario;
-use quorarium_core::session::scene::MessageEnd;
+use quorarium_core::session::reporting::runner::end_of_scenario;
+use quorarium_core::session::showing::scene::MessageEnd;
+use quorarium_engine::protocol::headline::Count;
 use std::collections::BTreeMap;
 
 const FRAME_MS: f64 = 1_000.0 / 60.0;

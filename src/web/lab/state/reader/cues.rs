@@ -3,9 +3,9 @@
 
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::excursion::what_if::WhatIfWords;
-use quorarium_core::language::{lookup, tr};
 use quorarium_core::scenario::subject::Subject;
-use quorarium_core::wording::is_wide;
+use quorarium_engine::translation::{lookup, tr};
+use quorarium_engine::wording::is_wide;
 
 pub struct Cue<'s> {
     pub step: u64,

@@ -4,10 +4,10 @@ use super::cues::{Cue, Place, Words};
 use crate::web::action::commands::commands;
 use crate::web::action::{Commands, UiAction};
 use crate::web::lab::state::LabState;
-use quorarium_core::language::tr;
 use quorarium_core::link::figure::RestingStop;
-use quorarium_core::session::bookmark::Bookmark;
-use quorarium_core::session::moves::InvitedMove;
+use quorarium_core::session::past::bookmark::Bookmark;
+use quorarium_core::session::resolving::moves::InvitedMove;
+use quorarium_engine::translation::tr;
 
 commands! {
     pub enum Command: "read" {

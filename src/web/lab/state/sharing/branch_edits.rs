@@ -5,9 +5,9 @@ use super::opening::Origin;
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::run::LabRun;
 use quorarium_core::scenario::diagnostic::Diagnostic;
-use quorarium_core::session::reader::READER;
-use quorarium_core::session::scene::BranchSummary;
-use quorarium_core::sim::history::Comparison;
+use quorarium_core::session::editing::reader::READER;
+use quorarium_core::session::showing::scene::BranchSummary;
+use quorarium_engine::sim::history::Comparison;
 
 /// How long the Undo button is shown after a deletion, in milliseconds.
 pub const UNDO_MS: u32 = 8_000;

@@ -8,7 +8,7 @@ use miniz_oxide::inflate::decompress_to_vec;
 use quorarium_core::link::figure::RestingStop;
 use quorarium_core::link::{Link, QUESTION_PARAMETERS, Query, Source};
 use quorarium_core::presets;
-use quorarium_core::session::bookmark::Bookmark;
+use quorarium_core::session::past::bookmark::Bookmark;
 use serde_json::{Value, json};
 
 /// Opens the part of an address that follows `#/lab/`, and returns the lab with the link's text.

@@ -4,16 +4,18 @@ use super::LabState;
 use crate::web::crash::{self, Notes};
 use crate::web::lab::state::reader::{self, Reader};
 use quorarium_core::catalog::find_protocol;
-use quorarium_core::language::{lookup, tr};
 use quorarium_core::link::{Link, Source, TEXT_MAX, quotable};
 use quorarium_core::presets;
 use quorarium_core::scenario::diagnostic::{Diagnostic, ErrorKind};
 use quorarium_core::scenario::parse::is_history;
 use quorarium_core::scenario::section::{self, SectionKind};
 use quorarium_core::scenario::unquoted::with_literal_commands;
-use quorarium_core::session::bookmark::Bookmark;
-use quorarium_core::session::capacity::LAB_STEPS_MAX;
-use quorarium_core::session::{Session, Written, open};
+use quorarium_core::session::Session;
+use quorarium_core::session::exporting::export::Written;
+use quorarium_core::session::opening::open;
+use quorarium_core::session::past::bookmark::Bookmark;
+use quorarium_core::session::running::capacity::LAB_STEPS_MAX;
+use quorarium_engine::translation::{lookup, tr};
 
 /// A scenario text, tagged with its origin. Unless its link names a step, a story opens at its first stop. For any other
 /// run, the origin determines the step.

@@ -1,8 +1,8 @@
 //! What the Story panel says and offers when the author has acted in the middle of the story.
 
 use crate::web::lab::state::LabState;
-use quorarium_core::language::tr;
-use quorarium_core::session::story_order::StoryStop;
+use quorarium_core::session::past::story_order::StoryStop;
+use quorarium_engine::translation::tr;
 
 /// A branch that misses some of the stops, and that can become a detour.
 pub(crate) struct Fork {

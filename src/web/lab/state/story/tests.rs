@@ -265,7 +265,7 @@ fn edits_keep_the_code_last_and_unchanged() {
         [],
         "code that the reader has not allowed is not compiled"
     );
-    quorarium_core::session::trust::grant_scenario(&broken);
+    quorarium_core::session::opening::trust::grant_scenario(&broken);
     assert_eq!(check::scenario(&broken)[0].line as usize, broken.lines().count());
     let mut lab = file(&typed);
     act(&mut lab, &["end", "do crash A"]);

@@ -4,14 +4,14 @@
 use super::{Suggestion, main_action};
 use crate::web::icons;
 use crate::web::lab::state::LabState;
-use quorarium_core::language::{lookup, tr};
-use quorarium_core::protocol::cluster::ClientId;
-use quorarium_core::protocol::time::Micros;
-use quorarium_core::protocol::timers::TimerKind;
 use quorarium_core::scenario::statement::RECIPE;
 use quorarium_core::services::recipe::Lock;
-use quorarium_core::session::scene::{MessageEnd, MessageScene, NodeScene, Scene};
-use quorarium_core::sim::client::Client;
+use quorarium_core::session::showing::scene::{MessageEnd, MessageScene, NodeScene, Scene};
+use quorarium_engine::protocol::cluster::ClientId;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::timers::TimerKind;
+use quorarium_engine::sim::client::Client;
+use quorarium_engine::translation::{lookup, tr};
 
 /// How long a client may wait for a follower, which might be forwarding the request, before a retry is suggested.
 const PATIENCE: Micros = Micros::from_millis(100);

@@ -4,14 +4,14 @@ use super::requests::free_client;
 use super::{Suggestion, all_down};
 use crate::web::icons;
 use crate::web::lab::state::LabState;
-use quorarium_core::language::tr;
-use quorarium_core::protocol::cluster::{NodeId, NodeSet};
-use quorarium_core::protocol::command::Operation;
-use quorarium_core::protocol::profile::MainAction;
 use quorarium_core::scenario::command::CommandText;
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::scenario::word::Word;
-use quorarium_core::session::scene::NodeScene;
+use quorarium_core::session::showing::scene::NodeScene;
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::protocol::profile::MainAction;
+use quorarium_engine::translation::tr;
 
 /// The button, if the protocol has one.
 pub(super) fn button(state: &LabState) -> Option<Suggestion> {

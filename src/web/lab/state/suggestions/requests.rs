@@ -3,15 +3,15 @@
 use super::{Suggestion, all_down, extra, transaction};
 use crate::web::icons;
 use crate::web::lab::state::LabState;
-use quorarium_core::language::tr;
-use quorarium_core::protocol::cluster::{NodeId, NodeSet};
-use quorarium_core::protocol::command::written;
-use quorarium_core::protocol::profile::Workload;
 use quorarium_core::scenario::statement::Statement;
-use quorarium_core::session::partition::QuorumKind;
-use quorarium_core::session::scene::{NodeScene, Scene};
-use quorarium_core::sim::action::Action;
-use quorarium_core::wording::list_comma;
+use quorarium_core::session::showing::scene::{NodeScene, Scene};
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::command::written;
+use quorarium_engine::protocol::profile::Workload;
+use quorarium_engine::protocol::quorum_sizes::QuorumKind;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::translation::tr;
+use quorarium_engine::wording::list_comma;
 
 /// The number of clients that the Write and Read buttons use.
 const CLIENTS: u8 = 3;

@@ -5,8 +5,8 @@ use crate::web::action::{Sheet, UiAction};
 use crate::web::lab::state::sharing::LabTask;
 use crate::web::lab::state::splits;
 use crate::web::pace::Speed;
-use quorarium_core::render::target::Target;
-use quorarium_core::session::open::open_within;
+use quorarium_core::render::parts::target::Target;
+use quorarium_core::session::opening::open::open_within;
 
 /// Opens a lab on a scenario whose lines are separated by semicolons.
 fn lab(lines: &str) -> LabState {

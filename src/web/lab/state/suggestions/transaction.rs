@@ -4,10 +4,10 @@ use super::Suggestion;
 use super::requests::free_client;
 use crate::web::icons;
 use crate::web::lab::state::LabState;
-use quorarium_core::language::tr;
-use quorarium_core::protocol::cluster::NodeId;
-use quorarium_core::protocol::transaction::{ABORT, COMMIT, Status};
-use quorarium_core::session::scene::{NodeScene, Scene};
+use quorarium_core::session::showing::scene::{NodeScene, Scene};
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::transaction::{ABORT, COMMIT, Status};
+use quorarium_engine::translation::tr;
 
 /// Commits the transaction. Once that has begun, the button opens the menu of reads.
 pub(super) fn button(state: &LabState) -> Suggestion {

@@ -1,6 +1,7 @@
 //! Draws the answer of a search: its verdict, its reason, and the run of a Yes or of the nearest failed attempt.
 
 use super::{leads, list};
+use crate::web::icons;
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::ask::commands::Command;
 use crate::web::lab::state::ask::showing::Shown;
@@ -8,14 +9,15 @@ use crate::web::lab::view::inspector::wait::marked_sentence;
 use crate::web::widgets::buttons::button;
 use crate::web::widgets::icon::{self, icon};
 use quorarium_core::ask::attempt::Attempt;
-use quorarium_core::ask::proof::{Proof, Vote};
+use quorarium_core::ask::proof::Proof;
 use quorarium_core::ask::question::Predicate;
 use quorarium_core::ask::roll_call::fate;
 use quorarium_core::ask::search::{Row, Search, Verdict};
 use quorarium_core::find::reach::Ending;
-use quorarium_core::language::tr;
-use quorarium_core::render::roll_call::hue;
-use quorarium_core::session::sources::source_name;
+use quorarium_core::render::layouts::roll_call::hue;
+use quorarium_core::session::explaining::sources::source_name;
+use quorarium_engine::protocol::theorems::Vote;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// The number of characters that the field shows in full.
@@ -135,7 +137,7 @@ fn votes(state: &LabState, search: &Search, goal: usize) -> Option<Html> {
 /// The button that opens or plays the run for a goal, if it has one.
 fn run_button(class: &'static str, search: &Search, goal: usize, is_shown: bool) -> Option<Html> {
     let playing =
-        |label: &str| (Command::Replay(goal), html! { <>{ icon(icon::PLAY) }{ label }</> });
+        |label: &str| (Command::Replay(goal), html! { <>{ icon(icons::PLAY) }{ label }</> });
     let (command, label) = match search.verdict(goal) {
         Verdict::Yes if is_shown => playing(tr!("Replay")),
         Verdict::Yes => (Command::Show(goal), tr!("Show run").into()),

@@ -1,16 +1,15 @@
 //! Draws the grid as a modal dialog, and handles its keys and the clipboard.
 
 use super::saving::{forget_grid, resume_grid, save_grid};
-use crate::web::browser;
-use crate::web::dom_events;
 use crate::web::lab::live::LiveLab;
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::ask::SharedGrid;
 use crate::web::player::Handle;
 use crate::web::widgets::icon::{self, icon};
+use crate::web::{browser, dom_events, icons};
 use js_sys::{Function, Reflect};
 use quorarium_core::ask::grid::{Column, Grid, Place};
-use quorarium_core::language::{lookup, tr};
+use quorarium_engine::translation::{lookup, tr};
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
@@ -185,7 +184,7 @@ impl Component for Dialog {
                 <div class="ph">
                     <h2 id="state-grid-title">{ tr!("Starting state") }</h2>
                     <span class="grow" />
-                    <button type="button" class="btn icon quiet" aria-label={tr!("Close (Esc)")} onclick={close.reform(drop)}>{ icon(icon::CROSS) }</button>
+                    <button type="button" class="btn icon quiet" aria-label={tr!("Close (Esc)")} onclick={close.reform(drop)}>{ icon(icons::CROSS) }</button>
                 </div>
                 <div class="state-body">
                     <p>{ advice(&grid) }</p>
@@ -314,7 +313,7 @@ fn table(editor: &Editor, grid: &Grid) -> Html {
                 <tr>
                     <>{ for columns.iter().map(|column| cell(editor, grid, (at, *column))) }</>
                     <td>
-                        <button type="button" class="btn icon quiet" aria-label={label} disabled={!grid.can_remove(at)} onclick={remove}>{ icon(icon::CROSS) }</button>
+                        <button type="button" class="btn icon quiet" aria-label={label} disabled={!grid.can_remove(at)} onclick={remove}>{ icon(icons::CROSS) }</button>
                     </td>
                 </tr>
                 { message.unwrap_or_default() }

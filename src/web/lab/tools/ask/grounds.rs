@@ -4,8 +4,8 @@ use crate::web::lab::state::LabState;
 use crate::web::lab::view::inspector::why::rule_view;
 use crate::web::lab::view::rule_source::Sources;
 use quorarium_core::ask::search::Search;
-use quorarium_core::language::tr;
-use quorarium_core::protocol::rule::Rule;
+use quorarium_engine::protocol::rule::Rule;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 pub fn view(state: &LabState, search: &Search, sources: &Sources) -> Html {

@@ -4,18 +4,18 @@
 use super::grid::call_method;
 use crate::web::browser::lazy::lazy;
 use crate::web::browser::{self, SizeWatch};
-use crate::web::dom_events;
 use crate::web::lab::live::LiveLab;
 use crate::web::player::Handle;
 use crate::web::storage::saved_work;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::measured::Measured;
 use crate::web::widgets::svg::image;
+use crate::web::{dom_events, icons};
 use quorarium_core::ask::history::{Answer, EXAMPLE, NamedCall, check};
-use quorarium_core::language::tr;
 use quorarium_core::live::style_sheets;
-use quorarium_core::protocol::headline::capitalised;
 use quorarium_core::scenario::diagnostic::Diagnostic;
+use quorarium_engine::protocol::headline::capitalised;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 const STYLE: &str = style_sheets!("input-dialog.css", "typed-history.css");
@@ -116,7 +116,7 @@ impl Component for Dialog {
                     <h2 id="typed-history-title">{ tr!("Check a history") }</h2>
                     <span class="grow" />
                     <button type="button" class="btn icon quiet" aria-label={tr!("Close (Esc)")}
-                        onclick={link.callback(|_| Message::Closed)}>{ icon(icon::CROSS) }</button>
+                        onclick={link.callback(|_| Message::Closed)}>{ icon(icons::CROSS) }</button>
                 </div>
                 <div class="history-body">
                     <label for="history-text">

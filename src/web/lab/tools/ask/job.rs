@@ -6,7 +6,7 @@ use crate::web::lab::live::LiveLab;
 use crate::web::lab::state::ask::commands;
 use quorarium_core::find::inquiry::{Inquiry, Task};
 use quorarium_core::find::reach::Report;
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::Callback;

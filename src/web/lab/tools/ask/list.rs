@@ -6,7 +6,7 @@ use crate::web::lab::state::ask::commands::Command;
 use crate::web::player::Handle;
 use crate::web::{browser, dom_events};
 use quorarium_core::ask::words::list::Offer;
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 pub const FIELD: &str = "#question";

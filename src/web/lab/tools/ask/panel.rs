@@ -14,9 +14,9 @@ use crate::web::widgets::editor::ConditionEditor;
 use quorarium_core::ask::start::Start;
 use quorarium_core::find::inquiry::Task;
 use quorarium_core::find::reach::bounds::{Kind, MOST, assumptions, kinds};
-use quorarium_core::language::tr;
 use quorarium_core::live::style_sheets;
-use quorarium_core::protocol::headline::capitalised;
+use quorarium_engine::protocol::headline::capitalised;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// The entry points of this lazily loaded chunk.

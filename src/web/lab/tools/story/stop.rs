@@ -2,15 +2,15 @@
 
 use super::field::Field;
 use super::send;
-use crate::web::browser;
 use crate::web::lab::live::LiveLab;
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::story::edits::Command;
 use crate::web::player::Handle;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::language::{lookup, tr};
-use quorarium_core::session::stops::Stop;
-use quorarium_core::session::story_order::StoryStop;
+use crate::web::{browser, icons};
+use quorarium_core::session::past::stops::Stop;
+use quorarium_core::session::past::story_order::StoryStop;
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 /// True if the current branch passes a stop.
@@ -77,7 +77,7 @@ pub(super) fn item(
             }
             <button type="button" class="btn icon quiet remove" aria-label={tr!("Remove stop {number}", number)}
                 title={tr!("Remove stop {number}", number)} data-do={Command::Remove(index)} onclick={|_| keep_focus_in_panel()}>
-                { icon(icon::WIPE) }
+                { icon(icons::WIPE) }
             </button>
         </li>
     }
@@ -93,7 +93,7 @@ fn asides(stop: &Stop<&str>) -> String {
 
 fn switch(label: &str, title: &'static str, is_on: bool, toggle: Command) -> Html {
     html! {
-        <button type="button" {title} aria-pressed={is_on.to_string()} data-do={toggle}>{ icon(icon::TICK) }{ label }</button>
+        <button type="button" {title} aria-pressed={is_on.to_string()} data-do={toggle}>{ icon(icons::TICK) }{ label }</button>
     }
 }
 

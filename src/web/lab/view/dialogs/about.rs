@@ -2,9 +2,9 @@
 
 use crate::web::lab::state::LabState;
 use quorarium_core::catalog::find_protocol;
-use quorarium_core::language::{lookup, tr};
-use quorarium_core::protocol::design_choice::DesignChoice;
-use quorarium_core::session::sources::source_name;
+use quorarium_core::session::explaining::sources::source_name;
+use quorarium_engine::protocol::design_choice::DesignChoice;
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 /// Draws the protocol's one-sentence description and our design choices.

@@ -1,15 +1,15 @@
 //! The Branches sheet, where the reader can switch, rename, delete and compare branches.
 
 use super::compare::compare;
+use crate::web::icons;
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::sharing::LabTask;
 use crate::web::player::header;
 use crate::web::widgets::field::Field;
-use crate::web::widgets::icon;
 use crate::web::widgets::memo::memo;
-use quorarium_core::language::tr;
-use quorarium_core::session::branch_name::shown_name;
-use quorarium_core::session::scene::BranchSummary;
+use quorarium_core::session::running::branch_name::shown_name;
+use quorarium_core::session::showing::scene::BranchSummary;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// Draws the list of branches, the form for a new branch, and the comparison.
@@ -79,8 +79,8 @@ fn line(state: &LabState, place: usize, branch: &BranchSummary) -> Html {
                 <span class="dim">{ left }</span>
             </button>
             if branch.parent.is_some() {
-                { tool(tr!("Rename"), icon::PEN, LabTask::StartRenaming(place.to_string())) }
-                { tool(tr!("Delete"), icon::WIPE, LabTask::Delete(place)) }
+                { tool(tr!("Rename"), icons::PEN, LabTask::StartRenaming(place.to_string())) }
+                { tool(tr!("Delete"), icons::WIPE, LabTask::Delete(place)) }
             }
         </li>
     }

@@ -1,10 +1,12 @@
 //! A lab's challenges, which stand beside its scenarios. The list is compiled in, so it needs no download.
 
+use crate::web::icons;
 use crate::web::storage::progress::load_progress;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::language::{ENGLISH, lookup, tr};
+use quorarium_core::language::ENGLISH;
 use quorarium_core::lesson::course::{CHALLENGES, Challenge, Overview};
 use quorarium_core::link::lesson_source::LessonSource;
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 /// Puts the protocol's overview and its challenges around the list of scenarios.
@@ -44,7 +46,7 @@ fn ladder(protocol: &str) -> Html {
             <li>
                 <a href={challenge.address()} class={(next == Some(challenge)).then_some("up-next")} data-do="close">
                     if is_solved(challenge) {
-                        <i class="solved" role="img" aria-label={tr!("Solved")}>{ icon(icon::TICK) }</i>
+                        <i class="solved" role="img" aria-label={tr!("Solved")}>{ icon(icons::TICK) }</i>
                     } else {
                         <i aria-hidden="true">{ challenge.part }</i>
                     }

@@ -3,20 +3,19 @@
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::recording::READ_ONLY;
 use crate::web::lab::view::toolbar::origin;
-use crate::web::site;
 use crate::web::widgets::dialog::{item, linked_item};
 use crate::web::widgets::field::Field;
-use crate::web::widgets::icon;
 use crate::web::widgets::memo::memo;
-use quorarium_core::language::{lookup, msg, tr};
+use crate::web::{icons, site};
 use quorarium_core::link::ready::KUBERNETES;
-use quorarium_core::protocol::cluster::MemberRole;
-use quorarium_core::protocol::headline::capitalised;
-use quorarium_core::protocol::options::OptionSpec;
-use quorarium_core::protocol::quorum_sizes::{
+use quorarium_core::session::running::branch_name::shown_name;
+use quorarium_engine::protocol::cluster::MemberRole;
+use quorarium_engine::protocol::headline::capitalised;
+use quorarium_engine::protocol::options::OptionSpec;
+use quorarium_engine::protocol::quorum_sizes::{
     COMMIT_QUORUM, ELECTION_QUORUM, MAJORITY, READ_QUORUM, WRITE_QUORUM,
 };
-use quorarium_core::session::branch_name::shown_name;
+use quorarium_engine::translation::{lookup, msg, tr};
 use yew::prelude::*;
 
 /// The maximum number of nodes that the picture has room for.
@@ -30,18 +29,18 @@ pub fn menu(state: &LabState) -> Html {
     html! {
         <>
             <div class="items">
-                if let Some((name, address)) = origin(state) { { linked_item(icon::RETURN, name, address, leave) } }
+                if let Some((name, address)) = origin(state) { { linked_item(icons::RETURN, name, address, leave) } }
                 if is_live {
                     if has_code {
-                        { item(icon::PEN, tr!("Code"), "", "sheet code") }
+                        { item(icons::PEN, tr!("Code"), "", "sheet code") }
                     } else {
-                        { item(icon::BOLT, tr!("Scenarios"), "", "sheet presets") }
+                        { item(icons::BOLT, tr!("Scenarios"), "", "sheet presets") }
                     }
-                    { item(icon::SLIDERS, tr!("Settings"), "", "sheet settings") }
-                    { item(icon::FORK, tr!("Branches"), &shown_name(state.run.shown.branch()), "sheet branches") }
-                    { item(icon::RESET, tr!("Reset and start a new run"), "", "reset") }
+                    { item(icons::SLIDERS, tr!("Settings"), "", "sheet settings") }
+                    { item(icons::FORK, tr!("Branches"), &shown_name(state.run.shown.branch()), "sheet branches") }
+                    { item(icons::RESET, tr!("Reset and start a new run"), "", "reset") }
                 }
-                if !has_code { { item(icon::BOOK, tr!("About this protocol and our design choices"), "", "sheet about") } }
+                if !has_code { { item(icons::BOOK, tr!("About this protocol and our design choices"), "", "sheet about") } }
             </div>
             { paired_lab(state) }
             if is_live {
@@ -69,7 +68,7 @@ fn paired_lab(state: &LabState) -> Option<Html> {
     let label = tr!("Switch to {lab}", lab = lab.title);
 
     Some(
-        html! { <div class="items">{ linked_item(icon::ONWARD, &label, lab.address, "close") }</div> },
+        html! { <div class="items">{ linked_item(icons::ONWARD, &label, lab.address, "close") }</div> },
     )
 }
 

@@ -2,7 +2,7 @@
 
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::sharing::LabTask;
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// The title and the content of the sheet.

@@ -3,13 +3,13 @@
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::sharing::LabTask;
 use crate::web::lab::state::sharing::branch_edits::Compared;
-use quorarium_core::language::tr;
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::scenario::word::Word;
-use quorarium_core::session::branch_name::shown_name;
-use quorarium_core::session::scene::BranchSummary;
-use quorarium_core::sim::history::Comparison;
-use quorarium_core::sim::trace::TraceLine;
+use quorarium_core::session::running::branch_name::shown_name;
+use quorarium_core::session::showing::scene::BranchSummary;
+use quorarium_engine::sim::history::Comparison;
+use quorarium_engine::sim::trace::TraceLine;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// The maximum number of columns in the strip. More would be too narrow to tell apart.

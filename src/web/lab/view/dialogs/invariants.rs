@@ -1,10 +1,10 @@
 //! The Invariants sheet, which describes each invariant and any state that violated it.
 
 use crate::web::lab::state::LabState;
-use quorarium_core::language::{lookup, tr};
 use quorarium_core::session::InvariantStatus;
-use quorarium_core::session::sources::source_name;
-use quorarium_core::wording::without_period;
+use quorarium_core::session::explaining::sources::source_name;
+use quorarium_engine::translation::{lookup, tr};
+use quorarium_engine::wording::without_period;
 use yew::prelude::*;
 
 /// The list, in the paper's order.

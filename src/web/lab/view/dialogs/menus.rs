@@ -1,15 +1,16 @@
 //! A lab's short menus: the views, its items in the header's last menu, and the choices behind Write and Heal.
 
+use crate::web::icons;
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::sharing::LabTask;
 use crate::web::lab::state::suggestions::{self, Suggestion};
 use crate::web::lab::view::toolbar::view_label;
 use crate::web::widgets::dialog::item;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::language::tr;
 use quorarium_core::link::View;
-use quorarium_core::protocol::headline::capitalised;
 use quorarium_core::scenario::picture_parts::Part;
+use quorarium_engine::protocol::headline::capitalised;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 pub fn views(state: &LabState, is_lab: bool) -> Html {
@@ -26,7 +27,7 @@ pub fn views(state: &LabState, is_lab: bool) -> Html {
             _ => tr!("Pods and machines"),
         };
         let action = LabTask::SwitchPart(part.word().to_string());
-        switch(icon::STAGE, name, state.shown_subject() == Some(part), action.into())
+        switch(icons::STAGE, name, state.shown_subject() == Some(part), action.into())
     };
 
     html! {
@@ -34,12 +35,12 @@ pub fn views(state: &LabState, is_lab: bool) -> Html {
             <div class="items">{ for View::ALL.iter().map(choice) }</div>
             <div class="items">
                 if is_lab {
-                    { switch(icon::STAGE, tr!("Plain picture"), state.has_plain_picture(), LabTask::SwitchPicture.into()) }
+                    { switch(icons::STAGE, tr!("Plain picture"), state.has_plain_picture(), LabTask::SwitchPicture.into()) }
                     { for state.run.session().subject_parts().into_iter().map(subject) }
                 }
-                if state.has_history() { { switch(icon::CALLS, tr!("Client history"), state.shows_history(), "client-history".into()) } }
-                { item(icon::MENU, tr!("List of steps"), "", "panel steps") }
-                if !state.is_recording() { { item(icon::DELIVER, tr!("Messages in flight"), "", "sheet messages") } }
+                if state.has_history() { { switch(icons::CALLS, tr!("Client history"), state.shows_history(), "client-history".into()) } }
+                { item(icons::MENU, tr!("List of steps"), "", "panel steps") }
+                if !state.is_recording() { { item(icons::DELIVER, tr!("Messages in flight"), "", "sheet messages") } }
             </div>
         </>
     }
@@ -49,7 +50,7 @@ fn switch(data: &'static str, name: &str, is_on: bool, action: String) -> Html {
     html! {
         <button type="button" aria-pressed={is_on.to_string()} data-do={action}>
             { icon(data) }<b>{ name }</b>
-            if is_on { <span>{ icon(icon::TICK) }</span> }
+            if is_on { <span>{ icon(icons::TICK) }</span> }
         </button>
     }
 }
@@ -58,10 +59,10 @@ fn switch(data: &'static str, name: &str, is_on: bool, action: String) -> Html {
 pub fn more(state: &LabState, is_lab: bool) -> Html {
     html! {
         <>
-            if is_lab && state.can_ask() { { item(icon::FORK, tr!("Can this happen?"), "", "explore open") } }
-            { item(icon::TICK, tr!("Invariants"), "", "sheet invariants") }
+            if is_lab && state.can_ask() { { item(icons::FORK, tr!("Can this happen?"), "", "explore open") } }
+            { item(icons::TICK, tr!("Invariants"), "", "sheet invariants") }
             if is_lab {
-                <div class="items phone">{ item(icon::STAGE, tr!("View"), view_label(state.view_options.view).1, "sheet view") }</div>
+                <div class="items phone">{ item(icons::STAGE, tr!("View"), view_label(state.view_options.view).1, "sheet view") }</div>
             }
         </>
     }
@@ -91,11 +92,11 @@ pub fn repairs(state: &LabState) -> Html {
         } else {
             capitalised(&words)
         };
-        item(icon::HEAL, &name, "", &format!("do {statement}"))
+        item(icons::HEAL, &name, "", &format!("do {statement}"))
     };
     html! {
         <>
-            <div class="items">{ item(icon::HEAL, tr!("Everything"), "", &String::from(LabTask::HealEverything)) }</div>
+            <div class="items">{ item(icons::HEAL, tr!("Everything"), "", &String::from(LabTask::HealEverything)) }</div>
             <div class="items">{ for suggestions::repairs(&state.run.shown.scene).into_iter().map(repair) }</div>
         </>
     }

@@ -1,9 +1,9 @@
 //! The list of messages in flight. With manual delivery, there can be more of them than the picture has room to label.
 
 use crate::web::lab::state::LabState;
-use quorarium_core::language::tr;
-use quorarium_core::render::target::Target;
-use quorarium_core::session::scene::MessageScene;
+use quorarium_core::render::parts::target::Target;
+use quorarium_core::session::showing::scene::MessageScene;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// Lists each message with buttons to deliver it, to drop it and, if its sender is Byzantine, to change it.

@@ -1,11 +1,10 @@
 //! The Partition menu, with ready-made partitions, a way to choose the nodes of one side, and single links.
 
-use crate::web::lab::state::LabState;
 use crate::web::lab::state::input::choosable;
-use crate::web::lab::state::splits;
-use quorarium_core::language::{displayed, tr};
-use quorarium_core::protocol::cluster::NodeSet;
-use quorarium_core::session::scene::Scene;
+use crate::web::lab::state::{LabState, splits};
+use quorarium_core::session::showing::scene::Scene;
+use quorarium_engine::protocol::cluster::NodeSet;
+use quorarium_engine::translation::{displayed, tr};
 use yew::prelude::*;
 
 /// Draws the menu.

@@ -3,8 +3,8 @@
 use crate::web::lab::state::LabState;
 use crate::web::player::share::save;
 use crate::web::topics::{self, Topic};
-use quorarium_core::language::{lookup, msg, tr};
 use quorarium_core::presets::{self, LECTURE_CARDS, Preset};
+use quorarium_engine::translation::{lookup, msg, tr};
 use yew::prelude::*;
 
 /// The longest list that has room for a description of each scenario. A longer list shows it as a tooltip.

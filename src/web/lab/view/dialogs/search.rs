@@ -2,7 +2,7 @@
 
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::sharing::search::SEARCHED_MAX;
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// The maximum number of events that are listed.

@@ -1,5 +1,6 @@
 //! The Settings sheet for the cluster, network, disk, timers and rules. Each option can be reset to its default.
 
+use crate::web::icons;
 use crate::web::lab::state::LabState;
 use crate::web::topics::options::{NETWORK, TIMERS};
 use crate::web::topics::{self, Topic};
@@ -9,13 +10,13 @@ use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::map_links::{to_lesson, without_rule};
 use crate::web::widgets::memo::memo;
 use quorarium_core::find::listed_rules;
-use quorarium_core::language::{lookup, msg, tr};
 use quorarium_core::lesson::map;
-use quorarium_core::protocol::invariant;
-use quorarium_core::protocol::options::{OptionKind, OptionSpec, OptionValue};
-use quorarium_core::protocol::rule::{Rule, Switch};
-use quorarium_core::session::dormant_rules::DormantRule;
-use quorarium_core::session::sources::source_name;
+use quorarium_core::session::explaining::sources::source_name;
+use quorarium_core::session::warnings::dormant_rules::DormantRule;
+use quorarium_engine::protocol::invariant;
+use quorarium_engine::protocol::options::{OptionKind, OptionSpec, OptionValue};
+use quorarium_engine::protocol::rule::{Rule, Switch};
+use quorarium_engine::translation::{lookup, msg, tr};
 use yew::prelude::*;
 
 /// Draws all settings. Changing the cluster starts a new run. Any other change is a step, so stepping back undoes it.
@@ -48,7 +49,7 @@ pub fn settings(state: &LabState) -> Html {
 fn group(heading: &str, status: Html, contents: String, body: Html) -> Html {
     html! {
         <details>
-            <summary><b>{ lookup(heading) }</b>{ status }<span class="dim">{ contents }</span>{ icon(icon::MORE) }</summary>
+            <summary><b>{ lookup(heading) }</b>{ status }<span class="dim">{ contents }</span>{ icon(icons::MORE) }</summary>
             <div>{ body }</div>
         </details>
     }

@@ -4,7 +4,7 @@ use crate::web::lab::state::LabState;
 use crate::web::lab::state::sharing::LabTask;
 use crate::web::player::share::Offer;
 use crate::web::widgets::buttons::button;
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// `is_own_link` is false if the link opens the page around the lab, rather than the current step.

@@ -1,10 +1,11 @@
 //! The changes that a Byzantine node can make to the selected message.
 
+use crate::web::icons;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::language::tr;
-use quorarium_core::protocol::headline::capitalised;
 use quorarium_core::session::Session;
-use quorarium_core::sim::world::Offer;
+use quorarium_engine::protocol::headline::capitalised;
+use quorarium_engine::sim::world::Offer;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// Draws a button for each change. One that the sender cannot make is disabled, with the reason below it.
@@ -16,7 +17,7 @@ pub fn menu(session: &Session, message: u64) -> Html {
             <>
                 <button type="button" class="act" disabled={refusal.is_some()}
                     data-do={statement.map(|it| format!("do {it}"))}>
-                    { icon(icon::MASK) }<span>{ label }</span>
+                    { icon(icons::MASK) }<span>{ label }</span>
                 </button>
                 if let Some(reason) = refusal { <p>{ format!("{}.", capitalised(reason)) }</p> }
             </>

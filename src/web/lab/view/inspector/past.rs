@@ -1,7 +1,7 @@
 //! Lists the causal past of the current event, which is everything that its node could know.
 
 use crate::web::widgets::memo::Memo;
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq)]

@@ -1,13 +1,13 @@
 //! The Steps panel, which lists each step's description, reason and section of the paper.
 
+use crate::web::action::EventFilter;
 use crate::web::lab::state::view_model::StepLine;
-use crate::web::lab::state::view_options::EventFilter;
 use crate::web::widgets::memo::{Memo, memo_keyed};
-use quorarium_core::language::tr;
-use quorarium_core::protocol::cluster::NodeId;
-use quorarium_core::session::sources::sources;
-use quorarium_core::sim::network::Endpoint;
-use quorarium_core::sim::trace::{Sentence, TraceLine};
+use quorarium_core::session::explaining::sources::sources;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::sim::network::Endpoint;
+use quorarium_engine::sim::trace::{Sentence, TraceLine};
+use quorarium_engine::translation::tr;
 use std::cmp::Ordering;
 use std::rc::Rc;
 use yew::prelude::*;

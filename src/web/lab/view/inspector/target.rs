@@ -1,16 +1,17 @@
 //! The panel that shows a target's state and the actions available on it. Most buttons run a scenario statement.
 
 use super::variables::Variables;
+use crate::web::icons;
 use crate::web::lab::state::LabState;
 use crate::web::lab::view::offers::{self, Act, arrow};
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::memo::memo;
-use quorarium_core::language::{displayed, lookup, tr};
-use quorarium_core::protocol::command::written;
-use quorarium_core::render::node;
-use quorarium_core::render::target::Target;
+use quorarium_core::render::parts::node;
+use quorarium_core::render::parts::target::Target;
 use quorarium_core::scenario::number::Rate;
-use quorarium_core::session::scene::{ClientScene, MessageScene, NodeScene, Scene};
+use quorarium_core::session::showing::scene::{ClientScene, MessageScene, NodeScene, Scene};
+use quorarium_engine::protocol::command::written;
+use quorarium_engine::translation::{displayed, lookup, tr};
 use yew::prelude::*;
 
 /// A title, the target's state, and the controls that follow the actions under More.
@@ -54,7 +55,7 @@ pub fn target_panel(state: &LabState) -> Html {
             <div class="acts common">{ buttons(common) }</div>
             if let Some(rest) = menu.more {
                 <details>
-                    <summary class="btn">{ tr!("More") }{ icon(icon::MORE) }</summary>
+                    <summary class="btn">{ tr!("More") }{ icon(icons::MORE) }</summary>
                     <div class="acts">{ buttons(more) }{ rest }</div>
                 </details>
             }
@@ -100,7 +101,7 @@ fn of_node(state: &LabState, place: usize, node: &NodeScene) -> Menu {
                 </label>
             }
             <button type="button" class="btn quiet" data-do={format!("only {}", Target::Node(place))}>
-                { tr!("Show steps for {name}", name) }{ icon(icon::ONWARD) }
+                { tr!("Show steps for {name}", name) }{ icon(icons::ONWARD) }
             </button>
         </>
     };

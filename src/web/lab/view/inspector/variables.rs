@@ -1,11 +1,11 @@
 //! Shows one node's variables, with the names that the paper uses. Those on its disk come first.
 
 use crate::web::widgets::memo::Memo;
-use quorarium_core::language::{lookup, tr};
-use quorarium_core::render::plain::renamed;
-use quorarium_core::render::target::Target;
-use quorarium_core::session::scene::{NodeScene, TimerScene};
-use quorarium_core::sim::world::queries::NodeVariable;
+use quorarium_core::render::layouts::plain::renamed;
+use quorarium_core::render::parts::target::Target;
+use quorarium_core::session::showing::scene::{NodeScene, TimerScene};
+use quorarium_engine::sim::world::queries::NodeVariable;
+use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq)]

@@ -5,17 +5,17 @@ use crate::web::action::UiAction;
 use crate::web::icons;
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::hands_on::kind;
-use quorarium_core::language::{displayed, tr};
 use quorarium_core::lesson::Control;
-use quorarium_core::protocol::cluster::{ClientId, NodeId};
-use quorarium_core::protocol::inspect::LogCell;
-use quorarium_core::render::description::Description;
-use quorarium_core::render::node::role_name;
-use quorarium_core::render::target::Target;
+use quorarium_core::render::layouts::description::Description;
+use quorarium_core::render::parts::node::role_name;
+use quorarium_core::render::parts::target::Target;
 use quorarium_core::scenario::picture_parts::Part;
-use quorarium_core::session::moves::Move;
-use quorarium_core::session::scene::NodeScene;
-use quorarium_core::session::why_not::Writer;
+use quorarium_core::session::explaining::why_not::Writer;
+use quorarium_core::session::resolving::moves::Move;
+use quorarium_core::session::showing::scene::NodeScene;
+use quorarium_engine::protocol::cluster::{ClientId, NodeId};
+use quorarium_engine::protocol::inspect::LogCell;
+use quorarium_engine::translation::{displayed, tr};
 
 /// `picture` says what the reader has been taught. Returns `None` if the object is gone.
 pub fn sentence(state: &LabState, picture: &Description, target: Target) -> Option<String> {

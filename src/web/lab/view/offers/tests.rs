@@ -4,9 +4,9 @@ use super::bubble::{acts, sentence};
 use crate::web::action::UiAction;
 use crate::web::lab::state::LabState;
 use quorarium_core::lesson::Control;
-use quorarium_core::render::description::Description;
-use quorarium_core::render::target::Target;
-use quorarium_core::session::open::open_scenario;
+use quorarium_core::render::layouts::description::Description;
+use quorarium_core::render::parts::target::Target;
+use quorarium_core::session::opening::open::open_scenario;
 
 const RAFT: &str = "cluster raft 3\ntimeout A\nsettle\n";
 const PODS: &str = "cluster etcd 3\nkubernetes nodes=2\nrun 1s\n";

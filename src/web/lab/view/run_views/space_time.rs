@@ -1,11 +1,11 @@
 //! The space-time view: the diagram, and the switches for its arrangement and for the causal past.
 
+use crate::web::action::Spacing;
 use crate::web::lab::state::LabState;
-use crate::web::lab::state::view_options::Spacing;
 use crate::web::widgets::buttons::segment;
 use crate::web::widgets::memo::memo;
 use crate::web::widgets::svg::Picture;
-use quorarium_core::language::tr;
+use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// Draws the view with the step's description. `room` is used to measure the space for the diagram.

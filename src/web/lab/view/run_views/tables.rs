@@ -2,14 +2,14 @@
 
 use crate::web::widgets::memo::{Memo, memo};
 use crate::web::widgets::svg::Picture;
-use quorarium_core::language::{lookup, tr};
-use quorarium_core::protocol::headline::capitalised;
-use quorarium_core::protocol::inspect::{BallotCell, BallotRow, Vocabulary};
-use quorarium_core::render::ballots;
+use quorarium_core::render::layouts::ballots;
 use quorarium_core::session::InvariantStatus;
-use quorarium_core::session::scene::{NodeScene, Scene};
-use quorarium_core::session::sources::source_name;
-use quorarium_core::sim::world::queries::NodeVariable;
+use quorarium_core::session::explaining::sources::source_name;
+use quorarium_core::session::showing::scene::{NodeScene, Scene};
+use quorarium_engine::protocol::headline::capitalised;
+use quorarium_engine::protocol::inspect::{BallotCell, BallotRow, Vocabulary};
+use quorarium_engine::sim::world::queries::NodeVariable;
+use quorarium_engine::translation::{lookup, tr};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -66,7 +66,7 @@ impl Guide {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorarium_core::protocol::cluster::NodeSet;
+    use quorarium_engine::protocol::cluster::NodeSet;
 
     /// An upright line of 200 pixels.
     fn guide() -> Guide {

@@ -2,10 +2,10 @@
 
 use super::*;
 use quorarium_core::render::Frame;
-use quorarium_core::render::description::Description;
-use quorarium_core::render::layout::Beside;
+use quorarium_core::render::layouts::description::Description;
+use quorarium_core::render::parts::layout::Beside;
 use quorarium_core::session::Session;
-use quorarium_core::session::open::open_scenario;
+use quorarium_core::session::opening::open::open_scenario;
 use std::f64::consts::TAU;
 
 const LAPTOP: Frame = Frame { width: 1_366, height: 438 };

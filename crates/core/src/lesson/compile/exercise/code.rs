@@ -2,8 +2,8 @@
 
 use super::super::blocks::Reader;
 use super::{ExerciseText, Fence, Pieces};
-use crate::protocol::code::Fault;
 use crate::scenario::diagnostic::Diagnostic;
+use quorarium_engine::protocol::code::Fault;
 use serde::Deserialize;
 use toml::Spanned;
 

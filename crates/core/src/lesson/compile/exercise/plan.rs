@@ -2,14 +2,15 @@
 
 use super::super::blocks::Reader;
 use super::{ExerciseText, Fence, Pieces};
-use crate::catalog::is_custom;
+use crate::catalog::custom::is_custom;
 use crate::custom;
 use crate::exercise::plan::Plan;
 use crate::exercise::search::{FaultKind, SearchPlan};
 use crate::exercise::suites::Suites;
 use crate::scenario::parse::{parse, parse_line};
-use crate::scenario::statement::{AnnotationKind, Scenario};
+use crate::scenario::statement::Scenario;
 use crate::scenario::word::unknown;
+use quorarium_engine::sim::history::AnnotationKind;
 use serde::Deserialize;
 use toml::Spanned;
 

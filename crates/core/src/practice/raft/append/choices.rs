@@ -2,9 +2,9 @@
 //! mistakes.
 
 use super::Step;
-use crate::language::tr;
 use crate::practice::raft::logs::{HOLE, Log, written};
 use crate::random::Random;
+use quorarium_engine::translation::tr;
 
 const CHOICES: usize = 3;
 

@@ -2,10 +2,10 @@
 //! follower, and V is the third server.
 
 use super::{Flaw, Leader, flaw, setup};
-use crate::language::msg;
 use crate::practice::play::Play;
 use crate::practice::problem::Reason;
 use crate::practice::raft::logs::{drop_all, number, opening, shared, written};
+use quorarium_engine::translation::msg;
 
 /// Produces both logs, term by term, starting from the last term that they share.
 pub(super) fn produce(

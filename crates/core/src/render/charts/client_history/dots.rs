@@ -5,11 +5,11 @@
 
 use super::plan::{Bar, Plan};
 use super::{Account, BAR, LANE, LINE, label, lane_height, lane_shapes, lines, name_width};
-use crate::language::tr;
 use crate::render::parts::font::Font;
 use crate::render::parts::pen::PixelPen;
 use crate::render::{Form, Frame, Shape};
 use crate::session::past::client_history::ClientHistory;
+use quorarium_engine::translation::tr;
 use std::collections::BTreeMap;
 
 /// The room for two lines of feedback above the lanes.

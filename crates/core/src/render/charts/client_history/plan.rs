@@ -2,9 +2,9 @@
 //!
 //! Only the order of requests and replies matters to linearizability, so the axis keeps that order but not the durations.
 
-use crate::protocol::sort::sort_by_number;
 use crate::render::parts::font::Font;
 use crate::session::past::client_history::ClientHistory;
+use quorarium_engine::protocol::sort::sort_by_number;
 
 /// The space that a bar has around its label.
 pub const PADDING: i32 = 14;

@@ -1,12 +1,12 @@
 //! Draws the elements of a chart: boxes, arrows, labels and chips. Lengths are in whole pixels.
 
 use super::{Chip, Look, Station};
-use crate::protocol::inspect::Glyph;
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::count;
 use crate::render::parts::node;
 use crate::render::parts::pen::PixelPen;
 use crate::render::{Anchor, Form, Point, Shape, px};
+use quorarium_engine::protocol::inspect::Glyph;
 
 /// The distance between the centers of two chips.
 pub const PITCH: i32 = 28;

@@ -1,15 +1,15 @@
 //! The diagrams of the roles or phases that a node goes through: those of Raft, Basic Paxos and ZAB.
 
 use super::{Arrow, Chart, Chip, Look, Route, Station};
-use crate::language::{lookup, msg, tr};
-use crate::protocol::cluster::NodeId;
-use crate::protocol::inspect::Glyph;
-use crate::protocol::value::Value;
 use crate::session::Session;
 use crate::session::past::transitions::{States, Transition, Transitions};
 use crate::session::showing::scene::Scene;
-use crate::sim::world::World;
 use Route::{Back, Home, Loop, Next};
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::inspect::Glyph;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::{lookup, msg, tr};
 
 /// A state diagram.
 pub(super) struct Cycle {

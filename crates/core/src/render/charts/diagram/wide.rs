@@ -2,10 +2,10 @@
 
 use super::board::{Board, Fixed, PITCH, Spot};
 use super::{Chart, Look, Route, Station};
-use crate::language::tr;
 use crate::render::parts::layout::count;
 use crate::render::parts::node;
 use crate::render::{Anchor, Frame, Shape};
+use quorarium_engine::translation::tr;
 
 const FRAME: Frame = Frame { width: 720, height: 136 };
 const MARGIN: i32 = 2;

@@ -1,14 +1,14 @@
 //! The architecture of a replicated state machine, with the stage that the latest write has reached.
 
 use super::{Arrow, Chart, Chip, Look, Route, Station};
-use crate::language::{lookup, msg, tr};
-use crate::protocol::cluster::NodeId;
-use crate::protocol::command::{CallId, written};
-use crate::protocol::inspect::{Glyph, LogCell};
 use crate::render::parts::node::latest_view;
 use crate::session::Session;
 use crate::session::showing::scene::Scene;
-use crate::sim::linearize::CallRecord;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::command::{CallId, written};
+use quorarium_engine::protocol::inspect::{Glyph, LogCell};
+use quorarium_engine::sim::linearize::CallRecord;
+use quorarium_engine::translation::{lookup, msg, tr};
 
 const CLIENT: usize = 0;
 const CONSENSUS: usize = 1;

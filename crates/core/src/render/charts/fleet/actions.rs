@@ -2,14 +2,14 @@
 
 use super::few::RANGES_MAX;
 use super::{Moment, counted, range, state};
-use crate::fleet::descriptor::RangeId;
-use crate::fleet::history::Health;
-use crate::fleet::{STORES_MAX, StoreId, store_name};
-use crate::language::tr;
-use crate::protocol::headline::capitalised;
 use crate::render::parts::target::Target;
 use crate::scenario::invitation::Invitation;
 use crate::scenario::statement::Statement;
+use quorarium_engine::fleet::descriptor::RangeId;
+use quorarium_engine::fleet::history::Health;
+use quorarium_engine::fleet::{STORES_MAX, StoreId, store_name};
+use quorarium_engine::protocol::headline::capitalised;
+use quorarium_engine::translation::tr;
 
 /// As a [`Target`], the picture is a table with a column for each range and a row for each store. The keys have this row.
 pub const KEYS: usize = STORES_MAX;

@@ -2,12 +2,6 @@
 
 use super::actions::{self, KEYS};
 use super::{Moment, counted, range, state};
-use crate::fleet::descriptor::{Descriptor, END};
-use crate::fleet::history::{Health, RangeStatus};
-use crate::fleet::{StoreId, store_name};
-use crate::language::tr;
-use crate::protocol::command::Reply;
-use crate::protocol::value::grouped;
 use crate::render::layouts::plain::clients::person;
 use crate::render::layouts::plain::words::{Boxed, Type};
 use crate::render::parts::font::Font;
@@ -16,6 +10,12 @@ use crate::render::parts::node::{WITH_ICON, glyph_icon, kind_of, outline};
 use crate::render::parts::target::Target;
 use crate::render::{Anchor, Form, Frame, Length, Point, Shape};
 use crate::session::running::fleet::clients::Request;
+use quorarium_engine::fleet::descriptor::{Descriptor, END};
+use quorarium_engine::fleet::history::{Health, RangeStatus};
+use quorarium_engine::fleet::{StoreId, store_name};
+use quorarium_engine::protocol::command::Reply;
+use quorarium_engine::protocol::value::grouped;
+use quorarium_engine::translation::tr;
 
 /// The most ranges that are drawn.
 pub const RANGES_MAX: usize = 5;

@@ -1,12 +1,12 @@
 //! Says what has become of the ranges since a reader's own action.
 
 use super::{Moment, counted};
-use crate::fleet::descriptor::RangeId;
-use crate::fleet::history::RangeStatus;
-use crate::fleet::{StoreSet, store_name};
-use crate::language::tr;
-use crate::protocol::time::Micros;
-use crate::wording::and_list;
+use quorarium_engine::fleet::descriptor::RangeId;
+use quorarium_engine::fleet::history::RangeStatus;
+use quorarium_engine::fleet::{StoreSet, store_name};
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::tr;
+use quorarium_engine::wording::and_list;
 
 /// More ranges than this are counted instead of named.
 const NAMED_MAX: usize = 3;

@@ -1,13 +1,13 @@
 //! One Multi-Raft range: its replicas side by side, and a sentence about its status.
 
 use super::{Moment, counted, state};
-use crate::fleet::history::{Health, RangeStatus};
-use crate::fleet::{StoreId, store_name};
-use crate::language::tr;
-use crate::protocol::inspect::Glyph;
 use crate::render::parts::node::{kind_of, outline};
 use crate::render::parts::pen::PixelPen;
 use crate::render::{Frame, Shape, hue, px};
+use quorarium_engine::fleet::history::{Health, RangeStatus};
+use quorarium_engine::fleet::{StoreId, store_name};
+use quorarium_engine::protocol::inspect::Glyph;
+use quorarium_engine::translation::tr;
 
 pub const FRAME: Frame = Frame { width: 308, height: 84 };
 

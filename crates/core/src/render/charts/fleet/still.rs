@@ -2,13 +2,13 @@
 
 use super::timeline::{self, Window};
 use super::{Grid, Moment, STYLE, Square, counted, few, seconds, state};
-use crate::fleet::history::{Health, StoreStatus};
-use crate::fleet::{StoreId, store_name};
-use crate::language::tr;
-use crate::protocol::value::grouped;
 use crate::render::parts::pen::PixelPen;
 use crate::render::stills::flow::{Flow, MARGIN};
 use crate::render::{Frame, Shape};
+use quorarium_engine::fleet::history::{Health, StoreStatus};
+use quorarium_engine::fleet::{StoreId, store_name};
+use quorarium_engine::protocol::value::grouped;
+use quorarium_engine::translation::tr;
 use std::fmt::Write;
 
 /// The minimum width of a store, and the height of its squares.

@@ -1,15 +1,15 @@
 //! The number of ranges without a leader over time, with the phases of each failover.
 
 use super::{Moment, state};
-use crate::fleet::history::{GRAIN, Health};
-use crate::fleet::{SECOND, store_name};
-use crate::language::tr;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::time::Micros;
-use crate::protocol::value::grouped;
 use crate::render::Shape;
 use crate::render::parts::font::Font;
 use crate::render::parts::pen::PixelPen;
+use quorarium_engine::fleet::history::{GRAIN, Health};
+use quorarium_engine::fleet::{SECOND, store_name};
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::value::grouped;
+use quorarium_engine::translation::tr;
 use std::fmt::Write;
 
 /// The height of the plot, and the margins around the curve.

@@ -1,11 +1,11 @@
 //! The acceptors that the tally counts: their signs at the end of the rows, and those that a key moment highlights.
 
 use super::outcome::{self, Outcome};
-use crate::protocol::cluster::NodeId;
-use crate::protocol::headline::CountKind;
-use crate::protocol::inspect::LogCell;
 use crate::render::parts::sign::Sign;
 use crate::session::showing::scene::{MessageEnd, Scene};
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::headline::CountKind;
+use quorarium_engine::protocol::inspect::LogCell;
 
 /// What the counting node has from an acceptor.
 pub fn sign(scene: &Scene, acceptor: usize) -> Option<Sign> {

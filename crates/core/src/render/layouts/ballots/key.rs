@@ -1,10 +1,10 @@
 //! The key of the ballot stage, which is the same at every step.
 
 use super::plan::{Footer, Plan};
-use crate::language::tr;
 use crate::render::parts::key::{self, Key, Sample};
 use crate::render::parts::sign::Sign;
 use crate::render::{Form, Length, Point, Shape};
+use quorarium_engine::translation::tr;
 
 /// The least width at which the looks of the network and of the table each stand under their own part.
 const IN_TWO_PARTS: u32 = 1_100;

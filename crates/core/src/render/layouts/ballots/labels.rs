@@ -2,14 +2,14 @@
 
 use super::abbreviated;
 use super::plan::Plan;
-use crate::language::{lookup, tr};
-use crate::protocol::epoch::Epoch;
-use crate::protocol::inspect::{Glyph, NodeView};
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Bounds, Layout};
 use crate::render::parts::pen::Pen;
 use crate::render::parts::tally;
 use crate::session::showing::scene::{MessageEnd, NodeScene, Scene};
+use quorarium_engine::protocol::epoch::Epoch;
+use quorarium_engine::protocol::inspect::{Glyph, NodeView};
+use quorarium_engine::translation::{lookup, tr};
 
 /// The width of a value in a label.
 const VALUE: i32 = 720;

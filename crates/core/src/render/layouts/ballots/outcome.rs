@@ -1,10 +1,12 @@
 //! Which ballots the table shows, and what each acceptor did with them.
 
-use crate::protocol::headline::CountKind;
-use crate::protocol::inspect::{BallotCell, BallotRow, LogCell, ProposalView, RequestStatus};
-use crate::protocol::sort::sort_by_number;
 use crate::render::parts::node::latest_view;
 use crate::session::showing::scene::{MessageEnd, MessageScene, Scene};
+use quorarium_engine::protocol::headline::CountKind;
+use quorarium_engine::protocol::inspect::{
+    BallotCell, BallotRow, LogCell, ProposalView, RequestStatus,
+};
+use quorarium_engine::protocol::sort::sort_by_number;
 
 /// What an acceptor did with a ballot, as far as it matters now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -5,9 +5,6 @@ use super::labels::badge;
 use super::outcome::{self, Outcome, outcome, shown};
 use super::plan::{HEAD, Plan};
 use super::{abbreviated, counted};
-use crate::language::tr;
-use crate::protocol::inspect::{BallotCell, BallotRow, LogCell};
-use crate::protocol::sort::sort_by_number;
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Bounds, Layout, count};
 use crate::render::parts::pen::Pen;
@@ -16,6 +13,9 @@ use crate::render::parts::target::Target;
 use crate::render::parts::{sign, tally};
 use crate::render::{Form, Point, Shape};
 use crate::session::showing::scene::Scene;
+use quorarium_engine::protocol::inspect::{BallotCell, BallotRow, LogCell};
+use quorarium_engine::protocol::sort::sort_by_number;
+use quorarium_engine::translation::tr;
 
 /// The least and the greatest width of a ballot's column, unless it spells out the reports.
 const NARROWEST: i32 = 620;

@@ -3,11 +3,11 @@
 //! Lengths are in tenths of a pixel.
 
 use super::of;
-use crate::protocol::headline::{Count, CountKind};
-use crate::protocol::inspect::Signatures;
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Rows, count};
 use crate::session::showing::scene::{NodeScene, Scene};
+use quorarium_engine::protocol::headline::{Count, CountKind};
+use quorarium_engine::protocol::inspect::Signatures;
 
 /// The space before a column.
 pub const GAP: i32 = 160;

@@ -1,16 +1,16 @@
 //! The column of the replies that a client has received: a tick for each while they match, and
 //! their results while they differ.
 
-use crate::language::tr;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::headline::Count;
-use crate::render::layouts::stage::Seen;
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Bounds, Rows};
 use crate::render::parts::node::shortened;
+use crate::render::parts::viewpoint::Seen;
 use crate::render::parts::{count, tally};
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::session::showing::scene::Scene;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::headline::Count;
+use quorarium_engine::translation::tr;
 
 /// The most letters of a result.
 const LETTERS: usize = 6;

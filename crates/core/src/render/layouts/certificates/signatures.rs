@@ -1,12 +1,12 @@
 //! Draws one certificate: a place for each signature that it needs, and how far it has come.
 
 use super::columns::Column;
-use crate::language::tr;
-use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::inspect::Signatures;
 use crate::render::parts::sign::initial;
 use crate::render::{Anchor, Form, Length, Point, Shape};
 use crate::session::showing::scene::Scene;
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::inspect::Signatures;
+use quorarium_engine::translation::tr;
 
 /// Draws a node's certificate in the color of its view. Without one, all places are empty.
 pub fn shape(

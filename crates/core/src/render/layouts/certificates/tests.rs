@@ -1,9 +1,10 @@
 //! The certificates in the rows, and the tally beside them.
 
-use crate::render::layouts::stage::{self, Seen, StageParams};
+use crate::render::layouts::stage;
 use crate::render::marks::emphasis::Emphasis;
 use crate::render::parts::layout::Beside;
 use crate::render::parts::target::Target;
+use crate::render::parts::viewpoint::{Seen, StageParams};
 use crate::render::{Form, Frame, Shape};
 use crate::session::opening::open::open_scenario;
 

@@ -2,10 +2,6 @@
 //! and watches.
 
 use super::{entry_of, notes, view};
-use crate::language::tr;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::sort::sort_by_number;
-use crate::protocol::time::Micros;
 use crate::render::layouts::service::Data;
 use crate::render::layouts::service::lines::{self, LIST_MAX, Lines, TITLE};
 use crate::render::parts::font::Font;
@@ -15,7 +11,11 @@ use crate::render::parts::pen::Pen;
 use crate::render::parts::target::Target;
 use crate::services::etcd::store::{KeyValue, Store};
 use crate::session::showing::scene::Scene;
-use crate::sim::swarm::LEADER_COMPLETENESS;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::sort::sort_by_number;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::sim::swarm::LEADER_COMPLETENESS;
+use quorarium_engine::translation::tr;
 
 pub(in crate::render) static KEYS: Data = Data {
     draw,

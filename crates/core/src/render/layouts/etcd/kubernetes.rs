@@ -3,7 +3,6 @@
 
 use super::entry_of;
 use super::plan::Plan;
-use crate::language::{lookup, msg, tr};
 use crate::render::Shape;
 use crate::render::layouts::timeline::{Lane, Span};
 use crate::render::parts::font::Font;
@@ -15,6 +14,7 @@ use crate::services::etcd::kubernetes::object::{Id, Kind, Object};
 use crate::services::etcd::kubernetes::status::ClusterStatus;
 use crate::services::etcd::kubernetes::{KUBELET, SCHEDULER};
 use crate::services::etcd::view::View;
+use quorarium_engine::translation::{lookup, msg, tr};
 
 /// The width of the narrowest pod, with its gap.
 const POD_MIN: i32 = 90;

@@ -2,10 +2,6 @@
 
 use super::plan::Plan;
 use super::{id, notes};
-use crate::language::tr;
-use crate::protocol::command::{CommandKind, written};
-use crate::protocol::headline::Count;
-use crate::protocol::inspect::{LogCell, NodeView};
 use crate::render::Shape;
 use crate::render::parts::font::Font;
 use crate::render::parts::key::{Key, Sample};
@@ -16,6 +12,10 @@ use crate::render::parts::tally;
 use crate::render::parts::target::Target;
 use crate::services::etcd::kubernetes::object::{Kind, ObjectWrite};
 use crate::session::showing::scene::NodeScene;
+use quorarium_engine::protocol::command::{CommandKind, written};
+use quorarium_engine::protocol::headline::Count;
+use quorarium_engine::protocol::inspect::{LogCell, NodeView};
+use quorarium_engine::translation::tr;
 
 /// The least width of an entry with its gap, and the width of the marks for hidden entries.
 const ENTRY: i32 = 920;

@@ -1,7 +1,6 @@
 //! The places of the components of Kubernetes, of etcd's members, and of their logs.
 
 use super::{id, kubernetes, view};
-use crate::protocol::service::Program;
 use crate::render::parts::layout::{Beside, Bounds, Layout, Port, count, tenths};
 use crate::render::parts::node::is_long;
 use crate::render::parts::tally;
@@ -9,6 +8,7 @@ use crate::render::{Frame, Point};
 use crate::services::etcd::kubernetes::{API_SERVER, COMPONENTS, KUBECTL};
 use crate::services::etcd::view::View;
 use crate::session::showing::scene::Scene;
+use quorarium_engine::protocol::service::Program;
 
 /// The heights of the tally as a column and as a line.
 const TALLY_COLUMN: i32 = 1_700;

@@ -1,12 +1,12 @@
 //! The terminal that stands for kubectl.
 
 use super::plan::Plan;
-use crate::language::tr;
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::count;
 use crate::render::parts::node;
 use crate::render::parts::pen::Pen;
 use crate::render::parts::target::Target;
+use quorarium_engine::translation::tr;
 
 /// The height of a line.
 const LINE: i32 = 180;

@@ -5,13 +5,13 @@ use super::entries::fold;
 use super::plan::{Arrangement, GAP, Plan};
 use super::route::Route;
 use super::words::{Boxed, hue, named};
-use crate::language::displayed;
 use crate::render::parts::layout::{Bounds, length};
 use crate::render::parts::message;
 use crate::render::parts::room::around;
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::scenario::picture_parts::Part;
 use crate::session::showing::scene::MessageScene;
+use quorarium_engine::translation::displayed;
 
 /// The longest detail that the card of a stop's subject shows, in characters.
 const NOTE_MAX: usize = 16;

@@ -2,13 +2,13 @@
 
 use super::plan::{Arrangement, ClientPlace, Plan};
 use super::words::Type;
-use crate::language::tr;
 use crate::render::parts::layout::{Bounds, count, tenths};
 use crate::render::parts::target::Target;
 use crate::render::{Anchor, Form, Length, Point, Shape};
 use crate::scenario::picture_parts::Part;
 use crate::session::showing::plain_contents::Caller;
 use crate::session::showing::scene::MessageEnd;
+use quorarium_engine::translation::tr;
 
 pub(super) fn is_person(plan: &Plan, caller: &Caller) -> bool {
     let name = plan.scene.name_of(&caller.end);

@@ -4,10 +4,10 @@
 use super::obstacle::Obstacle;
 use super::plan::{Arrangement, ClientPlace, GAP, GroupPlace, Labels, Plan};
 use super::{clients, groups, logs, table};
-use crate::language::lookup;
-use crate::protocol::sort::sort_by_number;
 use crate::render::Point;
 use crate::render::parts::layout::{Bounds, count, outer_radius, tenths};
+use quorarium_engine::protocol::sort::sort_by_number;
+use quorarium_engine::translation::lookup;
 
 /// The space between two groups, which a partition needs.
 const BETWEEN: i32 = 160;

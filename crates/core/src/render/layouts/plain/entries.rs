@@ -1,13 +1,13 @@
 //! Chooses the entries that a plain picture shows of each log, and the room that they need.
 
 use super::words::{Boxed, Type, is_numbered, named};
-use crate::language::tr;
-use crate::protocol::command::{CommandKind, written};
-use crate::protocol::inspect::LogCell;
-use crate::protocol::profile::Picture;
 use crate::scenario::picture_parts::Part;
 use crate::session::showing::consequences::Mark;
 use crate::session::showing::scene::{ClientScene, NodeScene, Scene};
+use quorarium_engine::protocol::command::{CommandKind, written};
+use quorarium_engine::protocol::inspect::LogCell;
+use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::translation::tr;
 
 /// The number of entries that a log keeps room for.
 pub(super) const LATEST: usize = 3;

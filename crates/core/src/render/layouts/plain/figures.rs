@@ -4,19 +4,19 @@ use super::plan::{Arrangement, GAP, Plan};
 use super::two_sides::has_values_below;
 use super::words::{Type, hue};
 use super::{entries, roles, variables};
-use crate::protocol::cluster::NodeId;
-use crate::protocol::epoch::Epoch;
-use crate::protocol::inspect::Glyph;
-use crate::render::layouts::stage::StageParams;
 use crate::render::parts::attachment::Attachment;
 use crate::render::parts::count::sign_of;
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Bounds, Layout, tenths};
 use crate::render::parts::node::{self, Attention};
 use crate::render::parts::sign::{self, Sign};
+use crate::render::parts::viewpoint::StageParams;
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::scenario::picture_parts::Part;
 use crate::session::showing::scene::{NodeScene, Scene};
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::epoch::Epoch;
+use quorarium_engine::protocol::inspect::Glyph;
 
 const BADGE: Font = Font::mono(140);
 

@@ -3,19 +3,19 @@
 use super::entries::{self, Log};
 use super::plan::{GAP, Plan};
 use super::words::{hue, name_of, reworded};
-use crate::language::{displayed, lookup, tr};
-use crate::protocol::command::written;
-use crate::protocol::epoch::Epoch;
-use crate::protocol::headline::Count;
-use crate::protocol::inspect::LogCell;
-use crate::protocol::invariant;
-use crate::protocol::profile::Picture;
 use crate::render::parts::count;
 use crate::render::parts::layout::Bounds;
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::scenario::picture_parts::Part;
 use crate::session::showing::consequences::{Mark, violations_label};
 use crate::session::showing::decided::cell_at;
+use quorarium_engine::protocol::command::written;
+use quorarium_engine::protocol::epoch::Epoch;
+use quorarium_engine::protocol::headline::Count;
+use quorarium_engine::protocol::inspect::LogCell;
+use quorarium_engine::protocol::invariant;
+use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::translation::{displayed, lookup, tr};
 
 /// The width in pixels from which both lines stand side by side.
 const WIDE: u32 = 640;

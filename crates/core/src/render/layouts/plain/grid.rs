@@ -6,13 +6,13 @@ use super::entries::{fold, is_log, snapshot};
 use super::logs::PADDING;
 use super::plan::Plan;
 use super::words::{Boxed, is_numbered};
-use crate::protocol::inspect::LogCell;
 use crate::render::parts::layout::{Bounds, count};
 use crate::render::parts::tally;
 use crate::render::{Anchor, Point, Shape};
 use crate::scenario::picture_parts::Part;
 use crate::session::showing::decided::cell_at;
 use crate::session::showing::scene::{NodeScene, Scene};
+use quorarium_engine::protocol::inspect::LogCell;
 
 /// The space between two entries.
 const BETWEEN: i32 = 30;

@@ -1,11 +1,11 @@
 //! Draws the boxes of an author's groups, and the walls of a partition.
 
 use super::plan::{GAP, GroupPlace, Plan};
-use crate::language::tr;
-use crate::protocol::cluster::NodeId;
 use crate::render::parts::layout::Bounds;
 use crate::render::parts::partition;
 use crate::render::{Anchor, Shape};
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::translation::tr;
 
 /// The height of a label and a status, which share a line if any usual status would fit.
 pub(super) fn words_height(plan: &Plan, label: &str, room: i32) -> i32 {

@@ -4,12 +4,12 @@ use super::entries::{self, LATEST, Log};
 use super::figures;
 use super::plan::{Arrangement, GAP, Plan};
 use super::words::Boxed;
-use crate::language::tr;
-use crate::protocol::profile::Picture;
 use crate::render::parts::layout::{Bounds, count};
 use crate::render::parts::tally;
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::scenario::picture_parts::Part;
+use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::translation::tr;
 
 /// The space around an entry.
 pub(super) const PADDING: i32 = 60;

@@ -1,9 +1,9 @@
 //! Finds the nodes that a headline names, so that each name can look like its node.
 
 use super::figures::look;
-use crate::protocol::inspect::Glyph;
 use crate::session::showing::plain_contents::NodeMark;
 use crate::session::showing::scene::Scene;
+use quorarium_engine::protocol::inspect::Glyph;
 use std::ops::Range;
 
 /// Words that can follow a name but not an article. Most verbs are recognized by their ending instead.

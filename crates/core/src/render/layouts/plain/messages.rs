@@ -5,16 +5,16 @@ use super::plan::Plan;
 use super::route::Route;
 use super::words::{hue, reworded};
 use super::{card, footer, network};
-use crate::language::tr;
-use crate::protocol::inspect::LogCell;
-use crate::protocol::profile::Picture;
-use crate::protocol::time::Micros;
 use crate::render::parts::layout::{Bounds, along, length};
 use crate::render::parts::message::Flights;
 use crate::render::parts::target::Target;
 use crate::render::{Form, Length, Point, Shape};
 use crate::scenario::picture_parts::Part;
 use crate::session::showing::scene::{MessageEnd, MessageScene};
+use quorarium_engine::protocol::inspect::LogCell;
+use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::tr;
 
 /// The radius of a heartbeat.
 const DOT: i32 = 50;

@@ -3,15 +3,15 @@
 use super::plan::{Arrangement, Plan};
 use super::route::Route;
 use super::words::hue;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::inspect::Glyph;
-use crate::protocol::profile::Picture;
 use crate::render::parts::layout::{Bounds, along};
 use crate::render::parts::partition::distance;
 use crate::render::parts::{links, node};
 use crate::render::{Form, Point, Shape};
 use crate::scenario::picture_parts::Part;
 use crate::session::showing::scene::{MessageEnd, Scene};
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::inspect::Glyph;
+use quorarium_engine::protocol::profile::Picture;
 
 /// True for a leader, a candidate, a proposer or a coordinator.
 fn is_hub(scene: &Scene, index: usize) -> bool {

@@ -4,11 +4,11 @@ use super::obstacle::{Obstacle, RING_CLIENTS_MAX, RING_NODES_MAX};
 use super::plan::{ClientPlace, GAP, Plan, SHORT_NAME};
 use super::polygon::{self, Polygon};
 use super::{clients, footer, grid, logs, table, two_sides};
-use crate::protocol::profile::Picture;
-use crate::protocol::sort::sort_by_number;
 use crate::render::Point;
 use crate::render::parts::layout::{Bounds, count, tenths};
 use crate::scenario::picture_parts::Part;
+use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::protocol::sort::sort_by_number;
 
 /// The least width of a table beside the nodes.
 const TABLE_LEAST: i32 = 1_740;

@@ -7,12 +7,6 @@ use super::polygon;
 use super::two_sides::has_values_below;
 use super::words::{Type, named};
 use crate::custom::UNKNOWN_ROLE;
-use crate::language::tr;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::command::written;
-use crate::protocol::inspect::{Glyph, Signatures};
-use crate::protocol::membership::Standing;
-use crate::protocol::profile::Picture;
 use crate::render::parts::attachment::Attachment;
 use crate::render::parts::layout::{Bounds, tenths};
 use crate::render::parts::node;
@@ -20,6 +14,12 @@ use crate::render::{Anchor, Point, Shape};
 use crate::scenario::picture_parts::Part;
 use crate::session::showing::decided::cell_at;
 use crate::session::showing::scene::MessageEnd;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::command::written;
+use quorarium_engine::protocol::inspect::{Glyph, Signatures};
+use quorarium_engine::protocol::membership::Standing;
+use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::translation::tr;
 
 /// The radius from which a node of a ring has its role inside it, where the role cannot hop.
 pub(super) const ROLE_INSIDE: i32 = 420;

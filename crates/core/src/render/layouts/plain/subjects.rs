@@ -17,8 +17,6 @@ mod tree;
 use super::footer;
 use super::plan::Plan;
 use super::route::Route;
-use crate::protocol::deferred::Deferred;
-use crate::protocol::time::Micros;
 use crate::render::Shape;
 use crate::render::parts::layout::{Bounds, tenths};
 use crate::scenario::picture_parts::Part;
@@ -26,6 +24,8 @@ use crate::services::copies::Copies;
 use crate::services::etcd;
 use crate::session::Session;
 use crate::session::showing::scene::{MessageEnd, MessageScene, Scene};
+use quorarium_engine::protocol::deferred::Deferred;
+use quorarium_engine::protocol::time::Micros;
 
 /// The width in pixels below which a subject is arranged from top to bottom, and below which it has to be scaled down.
 const UPRIGHT: u32 = 600;

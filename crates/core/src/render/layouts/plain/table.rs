@@ -3,9 +3,9 @@
 use super::grid::Grid;
 use super::plan::{GAP, Plan};
 use super::{figures, logs, variables};
-use crate::protocol::profile::Picture;
 use crate::render::parts::layout::{Bounds, count, tenths};
 use crate::scenario::picture_parts::Part;
+use quorarium_engine::protocol::profile::Picture;
 
 /// The space between two rows.
 const BETWEEN: i32 = 24;

@@ -3,15 +3,15 @@
 use super::figures;
 use super::plan::{GAP, Plan};
 use super::words::{Type, named};
-use crate::language::{displayed, tr};
-use crate::protocol::command::written;
-use crate::protocol::profile::Picture;
-use crate::protocol::value::Value;
 use crate::render::parts::gauges;
 use crate::render::parts::layout::Bounds;
 use crate::render::{Anchor, Point, Shape};
 use crate::scenario::picture_parts::Part;
 use crate::session::showing::scene::{NodeScene, Scene};
+use quorarium_engine::protocol::command::written;
+use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::translation::{displayed, tr};
 
 const EMPTY: &str = "–";
 

@@ -1,11 +1,11 @@
 //! The walls between the sides of a partition. Nodes never move, so sides that interleave get cut links instead.
 
 use super::plan::{Arrangement, Plan};
-use crate::protocol::cluster::NodeId;
-use crate::protocol::profile::Picture;
 use crate::render::parts::layout::Bounds;
 use crate::render::parts::partition::{self, RingWalls, distance};
 use crate::render::{Point, Shape};
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::profile::Picture;
 
 #[derive(Default)]
 pub(super) struct Walls {

@@ -1,16 +1,16 @@
 //! The texts of a plain picture: their size, the author's names in them, and the box around a value.
 
-use crate::language::tr;
-use crate::protocol::command::{CommandKind, written};
-use crate::protocol::epoch::Epoch;
-use crate::protocol::inspect::LogCell;
-use crate::protocol::profile::Picture;
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Bounds, count};
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::scenario::picture_parts::Part;
 use crate::session::showing::scene::{NodeScene, Scene};
 use crate::text::direction::directed;
+use quorarium_engine::protocol::command::{CommandKind, written};
+use quorarium_engine::protocol::epoch::Epoch;
+use quorarium_engine::protocol::inspect::LogCell;
+use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::translation::tr;
 
 /// The font size of an entry that has had to shrink from the small type, in tenths of a pixel. On a slide of 1024 by 768,
 /// it is 18 pixels high, which is the least that the back of a lecture hall can read.

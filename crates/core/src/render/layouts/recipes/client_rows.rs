@@ -2,8 +2,6 @@
 
 use super::data::has_own_nodes;
 use super::{events, tree, view};
-use crate::language::tr;
-use crate::protocol::time::Micros;
 use crate::render::layouts::service::lines;
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::Bounds;
@@ -12,6 +10,8 @@ use crate::render::parts::sign::PADLOCK;
 use crate::services::recipe::Lock;
 use crate::services::recipe::view::{Column, Session};
 use crate::session::showing::scene::Scene;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::tr;
 
 /// The side of a client's square.
 const SQUARE: i32 = 240;

@@ -2,8 +2,6 @@
 //! writes that have reached the resource.
 
 use super::{client_rows, events, tree, view};
-use crate::language::{lookup, tr};
-use crate::protocol::profile::Picture;
 use crate::render::layouts::service::Data;
 use crate::render::layouts::service::lines::{self, LIST_MAX, Lines, TITLE};
 use crate::render::parts::font::Font;
@@ -14,6 +12,8 @@ use crate::render::parts::target::Target;
 use crate::services::recipe::view::{Column, Node, Replica, View};
 use crate::services::recipe::{Kind, Token};
 use crate::session::showing::scene::Scene;
+use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::translation::{lookup, tr};
 
 pub(in crate::render) static TREE: Data = Data {
     draw,

@@ -5,15 +5,15 @@ mod synchronization;
 mod table;
 
 use super::*;
-use crate::protocol::time::Micros;
-use crate::render::layouts::stage::{Seen, StageParams};
 use crate::render::marks::emphasis::Emphasis;
 use crate::render::parts::figures;
 use crate::render::parts::selection::{self, Mark};
 use crate::render::parts::target::Target;
+use crate::render::parts::viewpoint::{Seen, StageParams};
 use crate::render::{Form, Shape};
 use crate::session::Session;
 use crate::session::opening::open::open_within;
+use quorarium_engine::protocol::time::Micros;
 
 const LAB: Frame = Frame { width: 1_366, height: 536 };
 const EMBED: Frame = Frame { width: 688, height: 312 };

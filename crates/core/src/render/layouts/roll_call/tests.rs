@@ -3,8 +3,9 @@
 use super::*;
 use crate::render::Frame;
 use crate::render::layouts::space_time::{self, Arrangement};
-use crate::render::layouts::stage::{self, Seen, StageParams};
+use crate::render::layouts::stage;
 use crate::render::parts::message::Flights;
+use crate::render::parts::viewpoint::{Seen, StageParams};
 use crate::render::test_support::{check_inside, check_keys};
 use crate::session::Session;
 use crate::session::explaining::why_not::Subject;

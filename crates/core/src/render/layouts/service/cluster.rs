@@ -5,15 +5,15 @@
 //! another index in the ring.
 
 use super::{Data, program};
-use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::headline::Count;
-use crate::protocol::inspect::{MembersView, NodeView};
 use crate::render::parts::docks::Docks;
 use crate::render::parts::layout::Layout;
 use crate::render::parts::target::Target;
 use crate::render::{Form, Shape};
 use crate::session::showing::consequences::Mark;
 use crate::session::showing::scene::{ClientScene, MessageEnd, MessageScene, Scene};
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::headline::Count;
+use quorarium_engine::protocol::inspect::{MembersView, NodeView};
 use std::rc::Rc;
 
 /// The index of each of the ring's nodes among all nodes, and the number of those.

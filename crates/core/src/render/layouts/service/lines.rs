@@ -1,8 +1,8 @@
 //! The lines of a service's data. Where they do not all fit, the most important ones are shown.
 
-use crate::protocol::sort::sort_by_number;
 use crate::render::parts::layout::Bounds;
 use crate::render::parts::pen::Pen;
+use quorarium_engine::protocol::sort::sort_by_number;
 
 /// The height of a title, including the space above it.
 pub const TITLE: i32 = 260;

@@ -2,7 +2,6 @@
 //! those, they are nodes: they can crash or pause, and their links can be cut.
 
 use super::Data;
-use crate::protocol::cluster::NodeId;
 use crate::render::parts::client::{SQUARE, Spot};
 use crate::render::parts::layout::service::Program;
 use crate::render::parts::layout::{Layout, Port, along};
@@ -11,6 +10,7 @@ use crate::render::parts::selection::{self, Mark};
 use crate::render::parts::target::Target;
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::session::showing::scene::{MessageEnd, Scene};
+use quorarium_engine::protocol::cluster::NodeId;
 
 fn has_message(scene: &Scene, ends: &[usize]) -> bool {
     let is_end = |from: &MessageEnd, to: &MessageEnd, node: &usize| {

@@ -1,15 +1,15 @@
 //! The arrows of messages, and the marks of quorums.
 
 use super::{Diagram, labels};
-use crate::language::{lookup, tr};
-use crate::protocol::epoch::Epoch;
-use crate::protocol::sort::sort_by_number;
 use crate::render::parts::layout::{along, length};
 use crate::render::parts::sign::{self, Sign};
 use crate::render::{Anchor, Form, Length, Point, Shape};
 use crate::session::showing::scene::MessageEnd;
 use crate::session::showing::space_time::rounds::{Column, Effect};
 use crate::session::showing::space_time::{Delivery, MessagePath, QuorumMark};
+use quorarium_engine::protocol::epoch::Epoch;
+use quorarium_engine::protocol::sort::sort_by_number;
+use quorarium_engine::translation::{lookup, tr};
 
 /// How far along its arrow a message in flight is drawn, in thousandths.
 const IN_FLIGHT: i32 = 740;

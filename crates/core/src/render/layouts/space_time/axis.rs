@@ -2,11 +2,11 @@
 
 use super::Diagram;
 use super::lanes::Lanes;
-use crate::language::tr;
-use crate::protocol::sort::sort_by_number;
-use crate::protocol::time::Micros;
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::session::showing::space_time::SpaceTime;
+use quorarium_engine::protocol::sort::sort_by_number;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::tr;
 
 /// The minimum distance between two steps if there is room, in tenths of a pixel.
 const LEAST: i64 = 120;

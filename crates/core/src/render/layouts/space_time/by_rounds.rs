@@ -4,10 +4,6 @@ use super::Diagram;
 use super::arrows::{self, Arrow, Fate, Tick};
 use super::labels::Label;
 use super::lanes::Lanes;
-use crate::language::{lookup, tr};
-use crate::protocol::fact::fill;
-use crate::protocol::sort::sort_by_number;
-use crate::protocol::value::Value;
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Bounds, count};
 use crate::render::parts::node::shortened;
@@ -15,6 +11,10 @@ use crate::render::{Anchor, Form, Point, Shape};
 use crate::session::showing::scene::MessageEnd;
 use crate::session::showing::space_time::MessagePath;
 use crate::session::showing::space_time::rounds::Column;
+use quorarium_engine::protocol::fact::fill;
+use quorarium_engine::protocol::sort::sort_by_number;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::translation::{lookup, tr};
 
 /// The greatest width to which a column is stretched.
 const WIDTH_MAX: i32 = 2_500;

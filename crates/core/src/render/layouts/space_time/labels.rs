@@ -1,7 +1,6 @@
 //! The labels of broadcasts, and of the messages that a Byzantine node has changed.
 
 use super::{Diagram, arrows};
-use crate::language::tr;
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::Bounds;
 use crate::render::parts::node::shortened;
@@ -10,6 +9,7 @@ use crate::render::{Anchor, Form, Point, Shape};
 use crate::session::showing::scene::MessageEnd;
 use crate::session::showing::space_time::MessagePath;
 use crate::session::showing::space_time::rounds::{Broadcast, Column};
+use quorarium_engine::translation::tr;
 
 /// The most letters of a label.
 const LETTERS_MAX: usize = 24;

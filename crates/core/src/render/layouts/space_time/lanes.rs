@@ -1,15 +1,15 @@
 //! The lanes: their order and their heights, and the figure at the start of each.
 
 use super::Diagram;
-use crate::language::{displayed, lookup, tr};
-use crate::protocol::epoch::Epoch;
-use crate::protocol::inspect::Glyph;
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::count;
 use crate::render::parts::node;
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::session::showing::scene::MessageEnd;
 use crate::session::showing::space_time::rounds::Column;
+use quorarium_engine::protocol::epoch::Epoch;
+use quorarium_engine::protocol::inspect::Glyph;
+use quorarium_engine::translation::{displayed, lookup, tr};
 
 /// With more clients than this, they all share one lane.
 const CLIENTS_MAX: usize = 3;

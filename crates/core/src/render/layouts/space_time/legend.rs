@@ -3,7 +3,6 @@
 use super::arrows::{self, Fate};
 use super::by_time::events::TIMEOUT;
 use super::{Arrangement, Diagram};
-use crate::language::tr;
 use crate::render::parts::font::Font;
 use crate::render::parts::key::{self, Key, Sample};
 use crate::render::parts::layout::tenths;
@@ -12,6 +11,7 @@ use crate::render::{Anchor, Form, Point, Shape};
 use crate::session::showing::scene::MessageEnd;
 use crate::session::showing::space_time::QuorumMark;
 use crate::session::showing::space_time::rounds::Column;
+use quorarium_engine::translation::tr;
 
 /// The width of a sample arrow.
 const ARROW: i32 = 240;

@@ -1,13 +1,13 @@
 //! Diagrams of many sizes stay inside their frames, and show what the textbook's diagram shows.
 
 use super::*;
-use crate::protocols;
 use crate::render::Form;
 use crate::render::parts::target::Target;
 use crate::render::test_support::{check_inside, check_keys};
 use crate::scenario::parse::{parse, parse_statement};
 use crate::session::opening::open::open_within;
 use crate::session::past::causal_past::causal_past;
+use quorarium_engine::protocols;
 
 const LAPTOP: Frame = Frame { width: 1_366, height: 438 };
 const PHONE: Frame = Frame { width: 390, height: 556 };

@@ -2,9 +2,6 @@
 
 use super::Stage;
 use crate::catalog::profile_of;
-use crate::language::lookup;
-use crate::protocol::deferred::Deferred;
-use crate::protocols::{Missing, ProtocolEntry};
 use crate::render::layouts::ballots::BALLOTS;
 use crate::render::layouts::certificates::CERTIFICATES;
 use crate::render::layouts::ring::RING;
@@ -14,6 +11,9 @@ use crate::render::layouts::{etcd, recipes};
 use crate::render::parts::target::Target;
 use crate::render::{Frame, Shape};
 use crate::session::showing::scene::Scene;
+use quorarium_engine::protocol::deferred::Deferred;
+use quorarium_engine::protocols::{Missing, ProtocolEntry};
+use quorarium_engine::translation::lookup;
 
 static BALLOTS_STAGE: Deferred<&Stage> = Deferred::new(&BALLOTS);
 static TRANSACTION_STAGE: Deferred<&Stage> = Deferred::new(&TRANSACTION);
@@ -86,7 +86,7 @@ pub fn above_console(
 #[cfg(feature = "split")]
 mod chunks {
     use super::*;
-    use crate::protocol::profile::Picture;
+    use quorarium_engine::protocol::profile::Picture;
 
     /// Fetches the file that holds the code of a picture.
     pub async fn fetch(picture: Picture) -> Result<(), Missing> {

@@ -2,11 +2,11 @@
 
 use super::*;
 use crate::presets::PRESETS;
-use crate::protocol::time::Micros;
 use crate::render::markup::svg;
 use crate::render::test_support::{check_inside, check_keys};
 use crate::session::Session;
 use crate::session::opening::open::open_within;
+use quorarium_engine::protocol::time::Micros;
 
 /// The stage in an embed of 358 and of 688 pixels, beside a lesson, and in a lab on a laptop and on a desk.
 const FRAMES: [Frame; 5] = [

@@ -2,9 +2,9 @@
 
 use super::scale::Scale;
 use super::{LEADERS, LEADERS_TOP, TimelineData};
-use crate::protocol::sort::sort_by_number;
 use crate::render::{Form, Length, Point, Shape};
-use crate::sim::event::EventKind;
+use quorarium_engine::protocol::sort::sort_by_number;
+use quorarium_engine::sim::event::EventKind;
 
 /// The outlines of the icons, around their centers. They match the buttons of the bottom bar.
 const WRITE: &str = "M-4.500 4.500l.7-3L2-4.500 4.500-2-1.500 3.800z";

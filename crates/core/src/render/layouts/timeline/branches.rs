@@ -2,13 +2,13 @@
 
 use super::scale::Scale;
 use super::{LEADERS_TOP, Target};
-use crate::language::tr;
-use crate::protocol::sort::sort_by_number;
 use crate::render::parts::font::Font;
 use crate::render::parts::node::shortened;
 use crate::render::{Anchor, Form, Length, Point, Shape, px};
 use crate::session::running::branch_name::shown_name;
 use crate::session::showing::scene::BranchSummary;
+use quorarium_engine::protocol::sort::sort_by_number;
+use quorarium_engine::translation::tr;
 
 /// The maximum number of rows of branches.
 const ROWS_MAX: usize = 3;

@@ -3,10 +3,10 @@
 
 use super::scale::Scale;
 use super::{BAND, TimelineData};
-use crate::language::tr;
-use crate::protocol::command::{CallId, Reply, written};
 use crate::render::parts::font::Font;
 use crate::render::{Anchor, Form, Length, Point, Shape};
+use quorarium_engine::protocol::command::{CallId, Reply, written};
+use quorarium_engine::translation::tr;
 
 /// The minimum width of a call.
 const LEAST: i32 = 60;

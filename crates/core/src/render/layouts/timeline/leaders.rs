@@ -2,11 +2,11 @@
 
 use super::scale::Scale;
 use super::{LEADERS, LEADERS_TOP, TimelineData, actions};
-use crate::language::{fill_in, lookup, tr};
-use crate::protocol::words::Words;
 use crate::render::parts::font::Font;
 use crate::render::{Anchor, Form, Length, Point, Shape, px};
-use crate::sim::history::{NOBODY, Record};
+use quorarium_engine::protocol::words::Words;
+use quorarium_engine::sim::history::{NOBODY, Record};
+use quorarium_engine::translation::{fill as fill_in, lookup, tr};
 
 /// The space on either side of a label.
 const PADDING: i32 = 70;

@@ -1,12 +1,11 @@
 //! The timeline's membership lanes: the voters in each configuration, and the learners below them.
 
-use super::Span;
 use super::scale::Scale;
-use super::{BAND, ROW, TimelineData};
-use crate::language::{lookup, msg, tr};
-use crate::protocol::membership::Configuration;
+use super::{BAND, ROW, Span, TimelineData};
 use crate::render::parts::font::Font;
 use crate::render::{Anchor, Form, Length, Point, Shape};
+use quorarium_engine::protocol::membership::Configuration;
+use quorarium_engine::translation::{lookup, msg, tr};
 
 /// Draws the two lanes at `top`, and returns the y coordinate below them.
 pub fn shapes(history: &TimelineData, scale: &Scale, top: i32, shapes: &mut Vec<Shape>) -> i32 {

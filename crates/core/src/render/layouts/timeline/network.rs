@@ -2,10 +2,10 @@
 
 use super::scale::Scale;
 use super::{Lane, Span, TimelineData};
-use crate::language::{msg, tr};
-use crate::protocol::cluster::NodeSet;
 use crate::render::{Form, Length, Point, Shape};
 use crate::session::Session;
+use quorarium_engine::protocol::cluster::NodeSet;
+use quorarium_engine::translation::{msg, tr};
 
 /// The lane of a session's current branch. It has no spans if no link was ever cut.
 pub(super) fn lane(session: &Session) -> Lane {

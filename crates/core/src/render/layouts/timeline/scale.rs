@@ -3,7 +3,7 @@
 use super::NARROW;
 use crate::render::Length;
 use crate::session::pacing::watching;
-use crate::sim::history::Record;
+use quorarium_engine::sim::history::Record;
 
 /// The room for the names, in tenths of a pixel.
 pub const LEFT: i32 = 850;

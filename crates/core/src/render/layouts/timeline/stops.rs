@@ -2,11 +2,11 @@
 
 use super::Target;
 use super::scale::Scale;
-use crate::language::{lookup, tr};
 use crate::render::parts::layout::count;
 use crate::render::parts::node::shortened;
 use crate::render::{Anchor, Form, Length, Point, Shape, px};
 use crate::session::past::stops::Stop;
+use quorarium_engine::translation::{lookup, tr};
 
 /// The height of the row, in pixels. It ends where the lane of the leaders begins.
 pub const HEIGHT: u32 = 24;

@@ -1,9 +1,9 @@
 //! Timelines of many sizes: everything inside the frame, every key once, and a band without gaps.
 
 use super::*;
-use crate::protocols;
 use crate::scenario::parse::{parse, parse_statement};
 use crate::session::Session;
+use quorarium_engine::protocols;
 use std::collections::BTreeSet;
 
 fn session(protocol: &str, nodes: u8, lines: &[&str]) -> Session {

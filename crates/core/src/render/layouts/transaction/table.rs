@@ -3,18 +3,18 @@
 //! Lengths are in tenths of a pixel.
 
 use super::{is_locked, participant, waits};
-use crate::language::{lookup, tr};
-use crate::protocol::command::written;
-use crate::protocol::inspect::LogCell;
-use crate::protocol::transaction::ParticipantView;
-use crate::render::layouts::stage::Seen;
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Layout, Rows};
 use crate::render::parts::node::{latest_view, role_name};
 use crate::render::parts::rows::{self, tray};
 use crate::render::parts::sign::PADLOCK;
+use crate::render::parts::viewpoint::Seen;
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::session::showing::scene::{NodeScene, Scene};
+use quorarium_engine::protocol::command::written;
+use quorarium_engine::protocol::inspect::LogCell;
+use quorarium_engine::protocol::transaction::ParticipantView;
+use quorarium_engine::translation::{lookup, tr};
 
 /// The space between two cells.
 const GAP: i32 = 40;

@@ -1,11 +1,11 @@
 //! Who is waiting for whom, in words, and as an arrow from each participant that is blocked.
 
 use super::participant;
-use crate::language::tr;
-use crate::protocol::cluster::NodeId;
 use crate::render::parts::layout::{Layout, along, count};
 use crate::render::{Form, Point, Shape};
 use crate::session::showing::scene::{NodeScene, Scene};
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::translation::tr;
 
 /// The nodes from which a running node expects a vote, an acknowledgment or the decision.
 pub fn awaited(node: &NodeScene) -> impl Iterator<Item = usize> {

@@ -1,11 +1,11 @@
 //! Each word of an emphasis gives the picture that it promises, in runs like those of the lessons.
 
 use super::*;
-use crate::render::layouts::stage::{self, Seen, StageParams};
+use crate::render::layouts::stage;
 use crate::render::parts::layout::Beside;
+use crate::render::parts::viewpoint::{Seen, StageParams};
 use crate::render::{Form, Frame, Shape};
-use crate::session::opening::open::open_scenario;
-use crate::session::opening::open::open_within;
+use crate::session::opening::open::{open_scenario, open_within};
 
 const LESSON: Frame = Frame { width: 846, height: 450 };
 const PHONE: Frame = Frame { width: 390, height: 300 };

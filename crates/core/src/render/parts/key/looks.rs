@@ -2,9 +2,6 @@
 //! during a run, unless a lean picture leaves out what is not drawn. Notes about rare states take the end of its line.
 
 use super::{Key, SWATCH, Sample, voters};
-use crate::language::{lookup, tr};
-use crate::protocol::profile::Picture;
-use crate::protocol::timers::TimerKind;
 use crate::render::parts::figures::METER;
 use crate::render::parts::layout::{Beside, Layout};
 use crate::render::parts::message::token::Face;
@@ -14,6 +11,9 @@ use crate::render::parts::sign::Sign;
 use crate::render::parts::{links, rivals, rows};
 use crate::render::{Form, Length, Point, Shape};
 use crate::session::showing::scene::Scene;
+use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::protocol::timers::TimerKind;
+use quorarium_engine::translation::{lookup, tr};
 
 /// The center of a round sample, and its width.
 const CENTER: Point = Point::new(80, 0);

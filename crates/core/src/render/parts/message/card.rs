@@ -3,15 +3,15 @@
 
 use super::token::{Face, GLOW};
 use super::{Rank, Shown, crowd, lane, words};
-use crate::language::tr;
-use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::sort::sort_by_number;
 use crate::render::parts::docks::{self, Dock};
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Bounds, Layout};
 use crate::render::parts::target::Target;
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::session::showing::scene::{MessageEnd, MessageScene, Scene};
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::sort::sort_by_number;
+use quorarium_engine::translation::tr;
 
 /// The most cards in a picture.
 const CARDS_MAX: usize = 4;

@@ -1,8 +1,8 @@
 //! Calms a picture whose network the reader has made so slow that the messages of several terms are in flight together.
 
 use super::Shown;
-use crate::protocol::time::Micros;
 use crate::session::showing::scene::{MessageScene, Scene};
+use quorarium_engine::protocol::time::Micros;
 
 /// More messages than this are a crowd.
 const MESSAGES_MAX: usize = 12;

@@ -1,11 +1,11 @@
 //! The path of a token from its sender to its receiver, and the tint of a link that is in use.
 
 use super::{Rank, Shown};
-use crate::protocol::profile::Picture;
 use crate::render::parts::client::client_position;
 use crate::render::parts::layout::{Layout, along, length};
 use crate::render::{Point, Shape};
 use crate::session::showing::scene::{MessageEnd, MessageScene, Scene};
+use quorarium_engine::protocol::profile::Picture;
 
 /// The distance from a client's center to the start of its messages.
 const CLIENT: i32 = 200;

@@ -4,13 +4,13 @@ use super::Shown;
 use super::lane::Lane;
 use super::stack::{Stack, has_value};
 use super::token::{Face, times};
-use crate::protocol::sort::sort_by_number;
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Bounds, Layout, along, length};
 use crate::render::parts::room::Room;
 use crate::render::parts::target::Target;
 use crate::render::{Point, Shape};
 use crate::session::showing::scene::{MessageEnd, MessageScene, Scene};
+use quorarium_engine::protocol::sort::sort_by_number;
 
 /// The space that a token keeps around itself, and how much further its tip reaches.
 const MARGIN: i32 = 45;

@@ -1,8 +1,8 @@
 //! Decides which messages share a token: those that are at the same place on the same link.
 
 use super::{Rank, Shown};
-use crate::protocol::sort::sort_by_number;
 use crate::session::showing::scene::Scene;
+use quorarium_engine::protocol::sort::sort_by_number;
 
 /// The most tokens on one link in one direction. Under load, further messages join the last token.
 const TOKENS_MAX: usize = 4;

@@ -2,12 +2,14 @@
 
 use super::lane::Lane;
 use super::*;
-use crate::protocol::time::Micros;
-use crate::render::layouts::stage::{self, Seen, StageParams};
+use crate::render::layouts::stage;
 use crate::render::parts::layout::{Beside, Bounds, length};
+use crate::render::parts::viewpoint;
+use crate::render::parts::viewpoint::{Seen, StageParams};
 use crate::render::{Form, Frame, Point};
 use crate::session::opening::open::open_within;
 use crate::session::pacing::traffic::{Tempo, Traffic};
+use quorarium_engine::protocol::time::Micros;
 
 const LAPTOP: Frame = Frame { width: 1_366, height: 438 };
 const PHONE: Frame = Frame { width: 390, height: 596 };
@@ -266,7 +268,7 @@ fn the_tokens_of_rival_proposers_never_hide_each_other() {
         for passed in (0..4_000).step_by(100) {
             let clock = scene.now + Micros(passed);
             let look = StageParams { frame, clock, selected: None, beside: Beside::All };
-            let shapes = stage::of(&scene).picture(&scene, stage::Seen::default(), look);
+            let shapes = stage::of(&scene).picture(&scene, viewpoint::Seen::default(), look);
             let tokens = Vec::from_iter(shapes.iter().filter(|it| it.has_class("msg")));
             assert!(tokens.len() >= 10);
             for (index, one) in tokens.iter().enumerate() {

@@ -5,8 +5,6 @@ use super::lane::reach;
 use super::placing::Placed;
 use super::stack::Stack;
 use super::{Rank, Shown, crowd, words};
-use crate::protocol::command::written;
-use crate::protocol::inspect::LogCell;
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Bounds, Layout, along};
 use crate::render::parts::node::{latest_view, shortened};
@@ -15,6 +13,8 @@ use crate::render::parts::sign;
 use crate::render::parts::target::Target;
 use crate::render::{Anchor, Form, Length, Point, Shape};
 use crate::session::showing::scene::{MessageScene, Scene};
+use quorarium_engine::protocol::command::written;
+use quorarium_engine::protocol::inspect::LogCell;
 
 /// The height of a token, of a heartbeat's dot, and of a value inside a reply.
 const HEIGHT: i32 = 240;

@@ -1,11 +1,11 @@
 //! The words about a message: the line on its card, what is false about it, and its accessible name.
 
 use super::Shown;
-use crate::language::tr;
-use crate::protocol::epoch::Epoch;
 use crate::render::parts::node::shortened;
 use crate::render::{Form, Shape};
 use crate::session::showing::scene::{MessageScene, Scene};
+use quorarium_engine::protocol::epoch::Epoch;
+use quorarium_engine::translation::tr;
 
 /// The most letters of a falsified value on a token.
 const FALSEHOOD: usize = 18;

@@ -1,14 +1,14 @@
 //! The geometry of a partition, and the layouts that regroup the nodes so that each side is contiguous.
 
 use super::ring_walls::RingWalls;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::profile::Picture;
-use crate::protocol::sort::sort_by_number;
 use crate::render::parts::layout::{Beside, Bounds, Layout, Rows, count, length, tenths};
 use crate::render::parts::table::{self, Tally};
 use crate::render::{Frame, Point};
 use crate::session::showing::partition::Side;
 use crate::session::showing::scene::Scene;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::protocol::sort::sort_by_number;
 
 /// The position of a partition's parts. Everything is empty if the network is not partitioned.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

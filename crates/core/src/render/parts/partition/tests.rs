@@ -1,9 +1,9 @@
 //! Tests of the labels and the geometry of partitions.
 
 use super::*;
-use crate::render::layouts::stage::{self, Seen, StageParams};
-use crate::render::layouts::timeline;
+use crate::render::layouts::{stage, timeline};
 use crate::render::parts::layout::Beside;
+use crate::render::parts::viewpoint::{Seen, StageParams};
 use crate::render::test_support::{check_inside, check_keys};
 use crate::session::Session;
 use crate::session::opening::open::open_within;
@@ -122,7 +122,8 @@ fn every_regrouped_member_is_inside_an_area_of_its_own_side_and_no_link_crosses_
                 }
                 // Paxos has walls only between nodes of one role.
                 let crosses_wall = |&(a, b): &(usize, usize)| {
-                    let is_walled = scene.picture != crate::protocol::profile::Picture::Ballots
+                    let is_walled = scene.picture
+                        != quorarium_engine::protocol::profile::Picture::Ballots
                         || scene.nodes[a].part == scene.nodes[b].part;
                     is_walled && scene.cuts.contains(&(a, b)) && scene.cuts.contains(&(b, a))
                 };

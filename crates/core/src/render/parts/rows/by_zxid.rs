@@ -3,12 +3,12 @@
 
 use super::columns::SHOWN;
 use super::{buffered, cell_of, log};
-use crate::protocol::command::Origin;
-use crate::protocol::inspect::{LogCell, NodeView};
-use crate::protocol::sort::sort_by_number;
 use crate::session::showing::consequences::Mark;
 use crate::session::showing::decided::cell_at;
 use crate::session::showing::scene::{NodeScene, Scene};
+use quorarium_engine::protocol::command::Origin;
+use quorarium_engine::protocol::inspect::{LogCell, NodeView};
+use quorarium_engine::protocol::sort::sort_by_number;
 use std::rc::Rc;
 
 /// The entries that a node's row shows, in order.

@@ -1,9 +1,6 @@
 //! Chooses the indexes that the logs show. The others are folded, each run of them into one narrow column.
 
 use super::{cell_of, end, log, pointers};
-use crate::protocol::command::written;
-use crate::protocol::inspect::LogCell;
-use crate::protocol::sort::sort_by_number;
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Layout, count};
 use crate::render::parts::node::shortened;
@@ -12,6 +9,9 @@ use crate::render::parts::values;
 use crate::session::showing::consequences::Mark;
 use crate::session::showing::decided::cell_at;
 use crate::session::showing::scene::{NodeScene, Scene};
+use quorarium_engine::protocol::command::written;
+use quorarium_engine::protocol::inspect::LogCell;
+use quorarium_engine::protocol::sort::sort_by_number;
 
 /// The gap between two entries, and the total padding around and between an entry's number and its command.
 pub(super) const GAP: i32 = 30;

@@ -1,9 +1,9 @@
 //! Finds the entries that break an invariant, because the logs disagree about them.
 
 use super::cell_of;
-use crate::protocol::inspect::LogCell;
 use crate::session::showing::decided::cell_at;
 use crate::session::showing::scene::Scene;
+use quorarium_engine::protocol::inspect::LogCell;
 
 /// True if an invariant is violated, and this entry contradicts another one that at least as many
 /// logs have. Two entries at an index contradict each other if they are of the same term, or if

@@ -1,13 +1,13 @@
 //! What the rows show of the tally besides its signs: the yellow band at a key moment, and the votes.
 
 use super::{Logs, end};
-use crate::language::tr;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::headline::{Count, CountKind};
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Beside, Bounds};
 use crate::render::parts::tally;
 use crate::render::{Anchor, Point, Shape};
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::headline::{Count, CountKind};
+use quorarium_engine::translation::tr;
 
 /// The space around the words of a vote.
 const SPACE: i32 = 80;

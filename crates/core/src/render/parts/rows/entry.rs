@@ -3,9 +3,6 @@
 use super::columns::{CellStyle, Column, NUMBER};
 use super::conflict::is_in_conflict;
 use super::{covered, end};
-use crate::language::{lookup, tr};
-use crate::protocol::command::written;
-use crate::protocol::inspect::LogCell;
 use crate::render::parts::font::Font;
 use crate::render::parts::node::shortened;
 use crate::render::parts::target::Target;
@@ -13,6 +10,9 @@ use crate::render::{Anchor, Form, Length, Point, Shape};
 use crate::session::showing::consequences::Mark;
 use crate::session::showing::decided::cell_at;
 use crate::session::showing::scene::{NodeScene, Scene};
+use quorarium_engine::protocol::command::written;
+use quorarium_engine::protocol::inspect::LogCell;
+use quorarium_engine::translation::{lookup, tr};
 
 /// The place of a cell, relative to its row.
 #[derive(Clone, Copy)]

@@ -2,12 +2,12 @@
 //! to match, and a triangle at the next entry to send.
 
 use super::{Logs, end};
-use crate::protocol::value::Value;
 use crate::render::parts::font::Font;
 use crate::render::parts::node::epoch;
 use crate::render::parts::target::Target;
 use crate::render::{Anchor, Form, Length, Point, Shape};
 use crate::session::showing::scene::{NodeScene, Scene};
+use quorarium_engine::protocol::value::Value;
 
 /// The distance from a mark to its words.
 const INDENT: i32 = 100;

@@ -4,10 +4,10 @@
 use super::columns::Column;
 use super::entry::{is_in_memory, memory_tag, snapshot_name};
 use super::{Logs, cell_of, covered, log};
-use crate::language::tr;
-use crate::protocol::inspect::Glyph;
 use crate::render::parts::font::Font;
 use crate::render::{Anchor, Form, Point, Shape};
+use quorarium_engine::protocol::inspect::Glyph;
+use quorarium_engine::translation::tr;
 
 impl Logs<'_> {
     /// The first columns of a row, if its node has a snapshot in place of their entries.

@@ -1,8 +1,8 @@
 //! What can be asked of an API server, and what it answers.
 
 use super::object::{Id, Kind, Object, Objects};
-use crate::protocol::time::Micros;
 use crate::services::etcd::command::Error;
+use quorarium_engine::protocol::time::Micros;
 use std::fmt;
 use std::rc::Rc;
 

@@ -5,17 +5,17 @@ use super::api::{Change, Selector, Status, Verb};
 use super::object::{Id, Kind, Object, ObjectWrite, Objects};
 use super::rules::*;
 use super::watch_cache::{WatchCache, respond};
-use crate::language::{msg, tr};
-use crate::protocol::cluster::NodeId;
-use crate::protocol::digest::Digest;
-use crate::protocol::fact::facts;
-use crate::protocol::inspect::Inspect;
-use crate::protocol::time::Micros;
 use crate::services::contract::{Call, Text};
 use crate::services::etcd::calls::{Calls, take};
 use crate::services::etcd::command::{Answer, Error, Outcome};
 use crate::services::etcd::message::Message;
 use crate::services::etcd::{Outbox, Process, REQUEST_TIMEOUT, Timer, parse};
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::digest::Digest;
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::protocol::inspect::Inspect;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::{msg, tr};
 use std::rc::Rc;
 
 /// How long the cache is kept without a watch on etcd: 30 s in `cacher.go`.

@@ -9,15 +9,15 @@ use super::kubelet::Kubelet;
 use super::object::{Object, Objects};
 use super::scheduler::Scheduler;
 use super::{CONTROLLERS, SCHEDULER};
-use crate::language::msg;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::inspect::Inspect;
-use crate::protocol::service::Program;
-use crate::protocol::time::Micros;
 use crate::services::contract::{Derived, list};
 use crate::services::etcd::calls::Calls;
 use crate::services::etcd::message::Message;
 use crate::services::etcd::{Outbox, Process, Timer};
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::inspect::Inspect;
+use quorarium_engine::protocol::service::Program;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::msg;
 use std::rc::Rc;
 
 /// A component.

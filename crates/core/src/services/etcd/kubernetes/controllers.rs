@@ -4,12 +4,12 @@ use super::api::{Change, Verb};
 use super::informer::Informer;
 use super::object::{Kind, Object};
 use super::rules::*;
-use crate::language::tr;
-use crate::protocol::fact::facts;
-use crate::protocol::headline::More;
-use crate::protocol::time::Micros;
 use crate::services::contract::Text;
 use crate::services::etcd::{Outbox, Timer};
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::protocol::headline::More;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::tr;
 use std::cmp::Reverse;
 use std::rc::Rc;
 

@@ -3,11 +3,11 @@
 use super::api::{Change, Response, Status, Verb};
 use super::object::{Id, Kind, Object};
 use super::rules::*;
-use crate::protocol::fact::facts;
-use crate::protocol::time::Micros;
 use crate::services::contract::Text;
 use crate::services::etcd::calls::Calls;
 use crate::services::etcd::{Outbox, Timer};
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::protocol::time::Micros;
 
 /// 15, 10 and 2 s in Kubernetes.
 const LEASE_DURATION: Micros = Micros::from_millis(1_500);

@@ -4,12 +4,12 @@
 use super::api::{Change, Response, Selector, Status, Verb};
 use super::object::{Id, Kind, Object, Objects};
 use super::rules::*;
-use crate::language::tr;
-use crate::protocol::fact::facts;
-use crate::protocol::time::Micros;
 use crate::services::contract::Text;
 use crate::services::etcd::calls::Calls;
 use crate::services::etcd::{Outbox, REQUEST_TIMEOUT, Timer};
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::tr;
 
 #[derive(Clone)]
 pub struct Informer {

@@ -4,13 +4,6 @@ use super::api::{Change, Response, Selector, Status, Verb};
 use super::informer::api_timeout;
 use super::object::{Id, Kind, Object, REPLICAS_MAX, is_name};
 use super::rules::*;
-use crate::language::{msg, tr};
-use crate::protocol::cluster::NodeId;
-use crate::protocol::command::Operation;
-use crate::protocol::fact::facts;
-use crate::protocol::inspect::Inspect;
-use crate::protocol::service::{Instruction, Payload};
-use crate::protocol::time::Micros;
 use crate::scenario::command::joined;
 use crate::services::contract::Text;
 use crate::services::etcd::calls::{Calls, take};
@@ -18,6 +11,13 @@ use crate::services::etcd::message::Message;
 use crate::services::etcd::{Outbox, Process};
 use crate::services::transcript::Transcript;
 use crate::services::words::{Parsed, Words};
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::protocol::inspect::Inspect;
+use quorarium_engine::protocol::service::{Instruction, Payload};
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::{msg, tr};
 
 const FORMS: &[&str] = &[
     "apply NAME replicas=N",

@@ -6,11 +6,11 @@ use super::election::renewal;
 use super::informer::Informer;
 use super::object::{Kind, Object};
 use super::rules::*;
-use crate::language::tr;
-use crate::protocol::fact::facts;
-use crate::protocol::time::Micros;
 use crate::services::contract::Text;
 use crate::services::etcd::{Outbox, Timer};
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::tr;
 use std::rc::Rc;
 
 /// 10 s in Kubernetes.

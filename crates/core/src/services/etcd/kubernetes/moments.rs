@@ -5,15 +5,15 @@ use super::Kubectl;
 use super::object::{Id, Kind, Object};
 pub(in crate::services::etcd) use super::rules::{CHOOSE_NODE, CREATE_PODS, PASS_EVENT};
 use super::status::ClusterStatus;
-use crate::language::{msg, tr};
-use crate::protocol::assertion::claims;
-use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
-use crate::protocol::fact::facts;
-use crate::protocol::headline::{Count, CountKind, Number};
-use crate::protocol::key_moment::{KeyMoment, LastStep};
 use crate::services::contract;
 use crate::services::etcd::Etcd;
 use crate::services::etcd::store::Change;
+use quorarium_engine::protocol::assertion::claims;
+use quorarium_engine::protocol::cluster::{ClientId, NodeId, NodeSet};
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::protocol::headline::{Count, CountKind, Number};
+use quorarium_engine::protocol::key_moment::{KeyMoment, LastStep};
+use quorarium_engine::translation::{msg, tr};
 
 type Present<'w> = contract::Present<'w, Etcd>;
 

@@ -1,11 +1,11 @@
 //! The objects of Kubernetes, and how they are stored in etcd.
 
-use crate::protocol::command::CommandKind;
-use crate::protocol::inspect::LogCell;
-use crate::protocol::time::Micros;
-use crate::protocol::value::Value;
 use crate::services::contract::table;
 use crate::services::etcd::store::KeyValue;
+use quorarium_engine::protocol::command::CommandKind;
+use quorarium_engine::protocol::inspect::LogCell;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::value::Value;
 use std::fmt;
 use std::rc::Rc;
 

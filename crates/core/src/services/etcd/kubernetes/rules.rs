@@ -1,6 +1,6 @@
 //! The rules of Kubernetes, each with the file of its source in which it stands.
 
-use crate::protocol::rule::{Switch, rules, safety};
+use quorarium_engine::protocol::rule::{Switch, rules, safety};
 
 rules! {
     "kubernetes";

@@ -4,10 +4,10 @@ use super::api::{Change, Verb};
 use super::informer::Informer;
 use super::object::{Kind, Object, Objects};
 use super::rules::*;
-use crate::protocol::fact::facts;
-use crate::protocol::time::Micros;
 use crate::services::contract::Text;
 use crate::services::etcd::{Outbox, Timer};
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::protocol::time::Micros;
 use std::rc::Rc;
 
 /// The time from a choice to its binding.

@@ -1,11 +1,11 @@
 //! The desired state, the state in etcd and the actual state of Kubernetes, which only an outside observer can compare.
 
 use super::object::{Kind, Object, Objects};
-use crate::language::tr;
-use crate::protocol::value::Value;
 use crate::services::contract::{Nodes, table};
 use crate::services::etcd::Etcd;
 use crate::services::etcd::store::Store;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::translation::tr;
 use std::rc::Rc;
 
 /// The status of the whole cluster.

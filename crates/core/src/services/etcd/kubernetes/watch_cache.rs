@@ -4,12 +4,12 @@
 use super::api::{Response, Selector, Status};
 use super::object::{Object, Objects};
 use super::rules::*;
-use crate::language::tr;
-use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::fact::facts;
 use crate::services::contract::Call;
 use crate::services::etcd::Outbox;
 use crate::services::etcd::message::Message;
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::translation::tr;
 use std::rc::Rc;
 
 /// The events that are kept: the least that Kubernetes keeps.

@@ -1,7 +1,7 @@
 //! The two ways to hold the live keys of a store.
 
 use super::KeyValue;
-use crate::protocol::shared_map::SharedMap;
+use quorarium_engine::protocol::shared_map::SharedMap;
 use std::rc::Rc;
 
 /// The current version of each key that is not deleted.

@@ -2,13 +2,13 @@
 
 use super::rules::*;
 use super::{Input, Run, Step};
-use crate::language::msg;
-use crate::protocol::fact::facts;
 use crate::services::recipe::{Kind, Recipe, Token};
 use crate::services::zookeeper::Outbox;
 use crate::services::zookeeper::command::{Error, Op, Outcome, Path, Read, Request};
 use crate::services::zookeeper::parse::Command;
 use crate::services::zookeeper::tree::{Znode, parent_of};
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::translation::msg;
 
 /// The node in which a controller writes what it has decided.
 pub const DECISION: &str = "/partition_leader";

@@ -2,13 +2,13 @@
 
 use super::rules::*;
 use super::{Input, Run, Step};
-use crate::language::msg;
-use crate::protocol::fact::facts;
 use crate::services::contract::Text;
 use crate::services::recipe::rules::{LIST, LOOK_BEFORE_TAKING, WATCH_NEXT_LOWER};
 use crate::services::recipe::{Kind, Recipe, Token};
 use crate::services::zookeeper::command::{Op, Outcome, Path, Read, Request, brief};
 use crate::services::zookeeper::tree::{Znode, number_of};
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::translation::msg;
 
 const fn lines(holds: &'static str, waits: &'static str) -> [&'static str; 6] {
     [

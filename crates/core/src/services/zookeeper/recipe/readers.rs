@@ -2,12 +2,12 @@
 
 use super::rules::*;
 use super::{Input, Run, Step};
-use crate::language::msg;
-use crate::protocol::fact::facts;
 use crate::services::contract::Text;
 use crate::services::recipe::Kind;
 use crate::services::zookeeper::command::{Error, Outcome, Path, Read, Request, brief};
 use crate::services::zookeeper::tree::{number_of, parent_of};
+use quorarium_engine::protocol::fact::facts;
+use quorarium_engine::translation::msg;
 
 pub fn listing(kind: Kind, step: Step) -> (&'static [&'static str], usize) {
     const LISTS: &str = msg!("List the children and set a watch.");

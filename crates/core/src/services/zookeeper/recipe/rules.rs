@@ -1,6 +1,6 @@
 //! The rules of the recipes that only ZooKeeper has. Each that can be switched off is a classic mistake.
 
-use crate::protocol::rule::{Switch, rules, safety};
+use quorarium_engine::protocol::rule::{Switch, rules, safety};
 
 rules! {
     "recipe";

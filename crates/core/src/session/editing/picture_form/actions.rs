@@ -3,10 +3,6 @@
 
 use super::played;
 use super::stops::{Stop, line};
-use crate::language::tr;
-use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
-use crate::protocol::command::{Reply, in_sentence};
-use crate::protocol::time::Micros;
 use crate::scenario::parse::parse_statement;
 use crate::scenario::phrase::NodeVerb;
 use crate::scenario::statement::{RECIPE, Statement};
@@ -14,8 +10,12 @@ use crate::scenario::word::Word;
 use crate::session::Session;
 use crate::session::resolving::moves::Move;
 use crate::session::resolving::resolve;
-use crate::sim::world::World;
-use crate::wording::with_period;
+use quorarium_engine::protocol::cluster::{ClientId, NodeId, NodeSet};
+use quorarium_engine::protocol::command::{Reply, in_sentence};
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::tr;
+use quorarium_engine::wording::with_period;
 
 const SETTLE: &str = "settle";
 const UNTIL_LEADER: &str = "run until leader != none";

@@ -1,7 +1,7 @@
 //! The figures from which an author can start in the studio.
 
-use crate::language::msg;
 use crate::live::current_text;
+use quorarium_engine::translation::msg;
 
 /// A plain figure that makes one point at its last stop.
 pub struct Example {

@@ -1,6 +1,7 @@
 //! A figure's run as a list of stops.
 
-use crate::scenario::statement::{AnnotationKind, Line, Place, Scenario, Statement};
+use crate::scenario::statement::{Line, Place, Scenario, Statement};
+use quorarium_engine::sim::history::AnnotationKind;
 
 #[derive(Clone, Default, PartialEq, Eq)]
 pub(super) struct Stop {

@@ -2,7 +2,8 @@
 
 use super::Script;
 use crate::scenario::invitation::Invitation;
-use crate::scenario::statement::{AnnotationKind, Statement};
+use crate::scenario::statement::Statement;
+use quorarium_engine::sim::history::AnnotationKind;
 
 impl Script {
     /// The text in which a stop hands its next action to the reader, under a label unless that is blank. Without a label, the

@@ -6,7 +6,7 @@
 use super::{Edit, Script};
 use crate::scenario::drawing::{PictureChoice, PictureKind};
 use crate::scenario::parse::first_word;
-use crate::scenario::statement::AnnotationKind;
+use quorarium_engine::sim::history::AnnotationKind;
 
 impl Script {
     /// The edits that remove the captions on these lines, with all of their lines but the asides.

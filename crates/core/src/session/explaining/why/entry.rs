@@ -2,14 +2,14 @@
 
 use super::search::Search;
 use super::{Why, counted};
-use crate::language::{lookup, tr};
-use crate::protocol::cluster::NodeId;
-use crate::protocol::command::written;
-use crate::protocol::inspect::{LogCell, Vocabulary};
-use crate::protocol::window::Window;
-use crate::sim::event::EventKind;
-use crate::sim::trace::Sentence;
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::command::written;
+use quorarium_engine::protocol::inspect::{LogCell, Vocabulary};
+use quorarium_engine::protocol::window::Window;
+use quorarium_engine::sim::event::EventKind;
+use quorarium_engine::sim::trace::Sentence;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::{lookup, tr};
 
 impl Search<'_> {
     /// The step that created the last entry that `step` committed, if `step` committed it by counting a quorum.

@@ -3,17 +3,17 @@
 use super::Why;
 use super::entry::cell;
 use super::search::Search;
-use crate::language::tr;
-use crate::protocol::consequence::Consequence;
-use crate::protocol::fact::fill;
-use crate::protocol::headline::{About, HeadlineFacts};
-use crate::protocol::key_moment::KeyMoment;
-use crate::protocol::rule::Rule;
 use crate::session::explaining::explanation::main_sentence;
 use crate::session::showing::consequences::explain;
-use crate::sim::history::History;
-use crate::sim::trace::{Sentence, TraceLine};
-use crate::sim::world::World;
+use quorarium_engine::protocol::consequence::Consequence;
+use quorarium_engine::protocol::fact::fill;
+use quorarium_engine::protocol::headline::{About, HeadlineFacts};
+use quorarium_engine::protocol::key_moment::KeyMoment;
+use quorarium_engine::protocol::rule::Rule;
+use quorarium_engine::sim::history::History;
+use quorarium_engine::sim::trace::{Sentence, TraceLine};
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::tr;
 
 impl Search<'_> {
     /// Explains the current headline. `blame` is the sentence that blames a violation on the starting state.

@@ -4,10 +4,10 @@
 
 use super::entry::cell;
 use super::search::Search;
-use crate::language::tr;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::consequence::Overwrite;
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::consequence::Overwrite;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::tr;
 
 /// The maximum number of outages that are listed.
 const LISTED: usize = 4;

@@ -5,13 +5,13 @@
 
 use super::steps::Steps;
 use super::{Reason, Why, counted};
-use crate::language::{lookup, tr};
-use crate::protocol::cluster::NodeId;
-use crate::protocol::fact::Counted;
-use crate::protocol::sort::sort_by_number;
-use crate::sim::event::{Cause, Event, EventKind};
-use crate::sim::history::History;
-use crate::sim::network::Endpoint;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::fact::Counted;
+use quorarium_engine::protocol::sort::sort_by_number;
+use quorarium_engine::sim::event::{Cause, Event, EventKind};
+use quorarium_engine::sim::history::History;
+use quorarium_engine::sim::network::Endpoint;
+use quorarium_engine::translation::{lookup, tr};
 use std::collections::BTreeSet;
 
 /// The longest chain of causes that is shown.

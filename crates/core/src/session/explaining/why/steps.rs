@@ -1,9 +1,9 @@
 //! Reads earlier steps in any order, without a replay for each one.
 
-use crate::protocol::cluster::Cluster;
-use crate::sim::event::Event;
-use crate::sim::history::{CHECKPOINT_EVERY, History};
-use crate::sim::trace::TraceLine;
+use quorarium_engine::protocol::cluster::Cluster;
+use quorarium_engine::sim::event::Event;
+use quorarium_engine::sim::history::{CHECKPOINT_EVERY, History};
+use quorarium_engine::sim::trace::TraceLine;
 
 /// The maximum number of parts that are kept, so that a long chain of heartbeats does not fill the memory.
 const KEPT: usize = 16;

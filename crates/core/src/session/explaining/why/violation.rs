@@ -4,17 +4,17 @@
 //! say what happened and when, and never "because".
 
 use super::search::Search;
-use crate::language::{lookup, tr};
-use crate::protocol::consequence::Consequence;
-use crate::protocol::fact::fill;
-use crate::protocol::rule::{Rule, Switch};
-use crate::protocol::sort::sort_by_number;
 use crate::session::showing::consequences::unsafe_quorums;
 use crate::session::showing::rule_titles::rule_title;
-use crate::sim::event::{Event, EventKind};
-use crate::sim::trace::Sentence;
-use crate::sim::world::{Breach, World};
-use crate::wording::with_period;
+use quorarium_engine::protocol::consequence::Consequence;
+use quorarium_engine::protocol::fact::fill;
+use quorarium_engine::protocol::rule::{Rule, Switch};
+use quorarium_engine::protocol::sort::sort_by_number;
+use quorarium_engine::sim::event::{Event, EventKind};
+use quorarium_engine::sim::trace::Sentence;
+use quorarium_engine::sim::world::{Breach, World};
+use quorarium_engine::translation::{lookup, tr};
+use quorarium_engine::wording::with_period;
 
 /// The maximum number of steps of one kind that are named.
 const NAMED: usize = 4;

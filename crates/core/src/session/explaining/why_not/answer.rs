@@ -6,16 +6,16 @@ use super::roll_call::RollCall;
 use super::trial::PATIENCE;
 use super::wait::{Wait, cell_at, committed_at, has_entry};
 use super::{Outlook, WhyNot, churn, client};
-use crate::language::{fill_in, lookup, msg, tr};
-use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
-use crate::protocol::command::{CallId, written};
-use crate::protocol::headline::{Count, CountKind, in_words};
-use crate::protocol::inspect::LogCell;
-use crate::protocol::membership::Membership;
-use crate::protocol::quorum_sizes::QuorumKind::{self, Commit, Election};
-use crate::protocol::waiting::{Round, Task};
-use crate::sim::history::History;
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::{ClientId, NodeId, NodeSet};
+use quorarium_engine::protocol::command::{CallId, written};
+use quorarium_engine::protocol::headline::{Count, CountKind, in_words};
+use quorarium_engine::protocol::inspect::LogCell;
+use quorarium_engine::protocol::membership::Membership;
+use quorarium_engine::protocol::quorum_sizes::QuorumKind::{self, Commit, Election};
+use quorarium_engine::protocol::waiting::{Round, Task};
+use quorarium_engine::sim::history::History;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::{fill as fill_in, lookup, msg, tr};
 
 /// Explains a wait at the present step, without its outlook.
 pub(super) fn of(history: &History, wait: &Wait) -> WhyNot {

@@ -4,16 +4,16 @@ use super::answer::leader_role;
 use super::cause::{fault, slow_disk};
 use super::retries::{Retries, Timeout};
 use super::wait::lacks_leader;
-use crate::language::tr;
-use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::options::{OptionSpec, OptionValue, Settings};
-use crate::protocol::profile::Profile;
-use crate::protocol::time::Micros;
-use crate::protocol::timers::TimerKind;
-use crate::sim::action::Action;
-use crate::sim::local::Local;
-use crate::sim::network::{DISK, Endpoint, LATENCY};
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::options::{OptionSpec, OptionValue, Settings};
+use quorarium_engine::protocol::profile::Profile;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::timers::TimerKind;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::local::Local;
+use quorarium_engine::sim::network::{DISK, Endpoint, LATENCY};
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::tr;
 use std::ops::RangeInclusive;
 
 /// The speed of a correct clock, in thousandths.

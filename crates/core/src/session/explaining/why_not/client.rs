@@ -3,17 +3,17 @@
 use super::answer::leader_role;
 use super::cause::names;
 use super::wait::{Wait, committed_at, working_leader};
-use crate::language::{lookup, tr};
-use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
-use crate::protocol::command::{CallId, in_sentence};
-use crate::protocol::inspect::LogCell;
-use crate::protocol::quorum_sizes::QuorumKind;
-use crate::sim::client::Client;
-use crate::sim::event::EventKind;
-use crate::sim::history::{History, NOBODY};
-use crate::sim::network::{Body, Endpoint, Packet};
-use crate::sim::trace::TraceLine;
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::{ClientId, NodeId, NodeSet};
+use quorarium_engine::protocol::command::{CallId, in_sentence};
+use quorarium_engine::protocol::inspect::LogCell;
+use quorarium_engine::protocol::quorum_sizes::QuorumKind;
+use quorarium_engine::sim::client::Client;
+use quorarium_engine::sim::event::EventKind;
+use quorarium_engine::sim::history::{History, NOBODY};
+use quorarium_engine::sim::network::{Body, Endpoint, Packet};
+use quorarium_engine::sim::trace::TraceLine;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::{lookup, tr};
 
 /// How many steps after it was sent the arrival of a request is looked for.
 const RECEPTION_STEPS: u64 = 50;

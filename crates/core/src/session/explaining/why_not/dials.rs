@@ -1,11 +1,11 @@
 //! Relates a remedy's settings to the lab's dials, which are what the reader has turned.
 
-use crate::language::lookup;
-use crate::protocol::dials::Dial;
-use crate::protocol::options::{OptionSpec, OptionValue};
-use crate::protocol::time::Micros;
-use crate::sim::action::Action;
-use crate::sim::world::World;
+use quorarium_engine::protocol::dials::Dial;
+use quorarium_engine::protocol::options::{OptionSpec, OptionValue};
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::lookup;
 
 /// The dial that has this option, with the option's value at each position.
 fn dial_of(world: &World, option: &OptionSpec) -> Option<(&'static Dial, Vec<&'static str>)> {

@@ -7,11 +7,11 @@ use super::churn;
 use super::retries::Retries;
 use super::trial::{self, Trial};
 use super::wait::{Wait, lacks_leader};
-use crate::language::tr;
-use crate::protocol::profile::Workload;
-use crate::sim::event::EventKind;
-use crate::sim::history::History;
-use crate::sim::world::World;
+use quorarium_engine::protocol::profile::Workload;
+use quorarium_engine::sim::event::EventKind;
+use quorarium_engine::sim::history::History;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::tr;
 
 /// A series of failed attempts.
 #[derive(Clone, Debug, PartialEq, Eq)]

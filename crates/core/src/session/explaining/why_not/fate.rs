@@ -1,7 +1,7 @@
 //! The fates that a node can have in a roll call, with their marks and their words.
 
-use crate::language::{msg, tr};
-use crate::protocol::headline::CountKind;
+use quorarium_engine::protocol::headline::CountKind;
+use quorarium_engine::translation::{msg, tr};
 
 /// The reason why a node is counted, or why it is not.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,12 +1,12 @@
 //! Replays a round, and records how far the exchange with each voter has come.
 
 use super::fate::Fate;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::waiting::{Part, Round};
-use crate::sim::event::{Event, EventKind};
-use crate::sim::history::{CHECKPOINT_EVERY, History};
-use crate::sim::network::{Body, Endpoint};
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::waiting::{Part, Round};
+use quorarium_engine::sim::event::{Event, EventKind};
+use quorarium_engine::sim::history::{CHECKPOINT_EVERY, History};
+use quorarium_engine::sim::network::{Body, Endpoint};
+use quorarium_engine::sim::world::World;
 
 /// The ways in which an exchange can stop, from the earliest to the furthest.
 const STOPS: [Fate; 6] = [

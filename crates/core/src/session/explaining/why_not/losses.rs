@@ -1,13 +1,13 @@
 //! Finds the settings that make the network lose messages, if those losses are what the run shows.
 
 use super::fix::{self, Fix};
-use crate::protocol::cluster::NodeId;
-use crate::sim::action::Action;
-use crate::sim::event::{Event, EventKind};
-use crate::sim::history::History;
-use crate::sim::local::Local;
-use crate::sim::network::LOSS;
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::event::{Event, EventKind};
+use quorarium_engine::sim::history::History;
+use quorarium_engine::sim::local::Local;
+use quorarium_engine::sim::network::LOSS;
+use quorarium_engine::sim::world::World;
 
 /// Losses matter if they hit at least one in this many messages.
 const ONE_IN: usize = 4;

@@ -1,14 +1,14 @@
 //! Chooses the request that shows whether a cluster still works.
 
 use super::wait::working_leader;
-use crate::protocol::cluster::{ClientId, NodeId};
-use crate::protocol::command::Operation;
-use crate::protocol::profile::Workload;
 use crate::scenario::command::CommandText;
 use crate::scenario::statement::Statement;
 use crate::scenario::word::Word;
 use crate::session::Session;
-use crate::sim::action::Action;
+use quorarium_engine::protocol::cluster::{ClientId, NodeId};
+use quorarium_engine::protocol::command::Operation;
+use quorarium_engine::protocol::profile::Workload;
+use quorarium_engine::sim::action::Action;
 
 /// The clients that may send it.
 const CLIENTS: [ClientId; 3] = [ClientId(1), ClientId(2), ClientId(3)];

@@ -9,13 +9,13 @@ use super::fix::{self, Fix};
 use super::retries::Retries;
 use super::trial::{self, Trial};
 use super::wait::{Wait, lacks_leader};
-use crate::protocol::headline::capitalised;
-use crate::protocol::time::Micros;
 use crate::scenario::statement::Statement;
 use crate::session::exporting::export;
-use crate::sim::action::Action;
-use crate::sim::world::World;
-use crate::wording::and_list;
+use quorarium_engine::protocol::headline::capitalised;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::wording::and_list;
 
 /// The maximum number of remedies that are offered.
 const OFFERED: usize = 3;

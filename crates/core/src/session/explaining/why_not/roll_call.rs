@@ -3,15 +3,14 @@
 use super::cause::names;
 use super::fate::Fate;
 use super::journeys::{Evidence, Journeys, Leg};
-use crate::language::{lookup, tr};
-use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::headline::{Count, CountKind};
-use crate::protocol::waiting::{Part, Round};
-use crate::sim::event::EventKind;
-use crate::sim::history::History;
-use crate::sim::world::World;
-use crate::wording::first_sentence;
-use quorarium_engine::translation::substitute;
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::headline::{Count, CountKind};
+use quorarium_engine::protocol::waiting::{Part, Round};
+use quorarium_engine::sim::event::EventKind;
+use quorarium_engine::sim::history::History;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::{lookup, substitute, tr};
+use quorarium_engine::wording::first_sentence;
 
 /// The fates of all voters. Nodes are given by their indexes.
 #[derive(Clone, Debug, PartialEq)]

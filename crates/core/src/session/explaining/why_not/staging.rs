@@ -1,9 +1,9 @@
 //! Undoes an author's staging: the messages, timers and elections that a story moves by hand.
 
-use crate::protocol::cluster::NodeId;
-use crate::protocol::options::OptionSpec;
 use crate::session::Session;
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::options::OptionSpec;
+use quorarium_engine::sim::world::World;
 
 impl Session {
     /// The statements after which the cluster runs by itself, as it does in a new lab.

@@ -9,12 +9,12 @@ use super::retries::Retries;
 use super::trial::{self, Trial};
 use super::wait::{Wait, lacks_leader};
 use super::{Subject, cause};
-use crate::protocol::cluster::NodeId;
-use crate::protocol::time::Micros;
 use crate::session::Session;
-use crate::sim::action::Action;
-use crate::sim::history::History;
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::history::History;
+use quorarium_engine::sim::world::World;
 
 /// While messages are in flight, a stall is reported only this long after the reader's action.
 const GRACE: Micros = Micros::from_millis(100);

@@ -1,11 +1,11 @@
 //! Runs a copy of the world ahead, to see whether a wait ends.
 
 use super::wait::{Wait, lacks_leader};
-use crate::protocol::time::Micros;
-use crate::protocol::timers::TimerKind;
-use crate::sim::action::Action;
-use crate::sim::event::{Event, EventKind};
-use crate::sim::world::World;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::timers::TimerKind;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::event::{Event, EventKind};
+use quorarium_engine::sim::world::World;
 
 /// A wait that lasts this long is a stall.
 pub(super) const PATIENCE: Micros = Micros::from_millis(10_000);

@@ -3,19 +3,18 @@
 use super::answer::can_elect;
 use super::trial::{self, Trial};
 use super::{Subject, churn};
-use crate::language::{lookup, tr};
-use crate::protocol::cluster::{ClientId, NodeId};
-use crate::protocol::command::{CallId, Reply};
-use crate::protocol::inspect::LogCell;
-use crate::protocol::quorum_sizes::QuorumKind;
-use crate::protocol::time::Micros;
-use crate::protocol::waiting::{Focus, Purpose, Round, Task};
-use crate::protocol::window::Window;
 use crate::services::dialect::Dialect;
 use crate::session::showing::decided::is_same_entry;
-use crate::sim::action::Action;
-use crate::sim::world::NewsSource;
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::{ClientId, NodeId};
+use quorarium_engine::protocol::command::{CallId, Reply};
+use quorarium_engine::protocol::inspect::LogCell;
+use quorarium_engine::protocol::quorum_sizes::QuorumKind;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::waiting::{Focus, Purpose, Round, Task};
+use quorarium_engine::protocol::window::Window;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::world::{NewsSource, World};
+use quorarium_engine::translation::{lookup, tr};
 
 /// A client that gets its result within this time is not blocked.
 const PROMPT: Micros = Micros::from_millis(1_000);

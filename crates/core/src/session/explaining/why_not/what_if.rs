@@ -19,12 +19,12 @@ mod writes;
 use super::Subject;
 use super::answer::can_elect;
 use super::wait::lacks_leader;
-use crate::protocol::profile::Workload;
-use crate::protocol::time::Micros;
 use crate::session::Session;
-use crate::sim::action::Action;
 use change::Change;
 use finding::{Finding, Weight};
+use quorarium_engine::protocol::profile::Workload;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::sim::action::Action;
 
 /// A stall is shown for this long or for this many steps, which is enough for a failed election or a retry.
 const STALL_SHOWN: Micros = Micros::from_millis(400);

@@ -2,13 +2,13 @@
 //! was typed, so they never hide a meaning that it has.
 
 use super::give;
-use crate::protocol::Given;
-use crate::protocol::cluster::Cluster;
-use crate::protocol::erased::AnyStable;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::phrase::GivenValue;
 use crate::scenario::spelling::given::{folded, is_nothing};
 use crate::scenario::word::Word;
+use quorarium_engine::protocol::Given;
+use quorarium_engine::protocol::cluster::Cluster;
+use quorarium_engine::protocol::erased::AnyStable;
 
 /// Each variable, followed by the names that papers and courses use for it, as [`folded`] writes them.
 const NAMES: [&[&str]; 11] = [

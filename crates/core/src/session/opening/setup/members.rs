@@ -1,11 +1,11 @@
 //! The nodes that a `cluster` line describes.
 
 use super::A_FLEET;
-use crate::protocol::cluster::{Cluster, MemberRole};
-use crate::protocol::erased::AnyProtocol;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::phrase::{ClusterSpec, Members};
 use crate::scenario::word::{Word, unknown};
+use quorarium_engine::protocol::cluster::{Cluster, MemberRole};
+use quorarium_engine::protocol::erased::AnyProtocol;
 
 /// The nodes that the line names, or as many as it says.
 pub(super) fn nodes(protocol: &dyn AnyProtocol, spec: &ClusterSpec) -> Result<Cluster, Diagnostic> {

@@ -3,7 +3,7 @@
 
 use crate::session::Session;
 use crate::session::pacing::watching::{ARRIVAL_MS, TRAVEL_MS};
-use crate::sim::event::EventKind;
+use quorarium_engine::sim::event::EventKind;
 
 /// The real milliseconds that the messages before a key moment should take at most. A round trip to
 /// all nodes fits, so it keeps its normal speed.

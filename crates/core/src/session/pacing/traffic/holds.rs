@@ -4,7 +4,7 @@
 
 use super::haste::Haste;
 use crate::session::pacing::watching::{HEADLINE_MS, HOLD_MS, SHORT_HOLD_MS};
-use crate::sim::world::World;
+use quorarium_engine::sim::world::World;
 
 /// After this many holds of one kind, the viewer knows what it is about.
 const FAMILIAR: usize = 3;

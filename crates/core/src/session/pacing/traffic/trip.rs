@@ -2,11 +2,11 @@
 //!
 //! Times are in real microseconds at normal speed.
 
-use crate::protocol::time::Micros;
 use crate::session::pacing::watching::{ARRIVAL_MS, COUNTED_ARRIVAL_MS, TRAVEL_MS};
 use crate::session::showing::scene::{MessageEnd, MessageScene, Scene, message_scene};
-use crate::sim::network::Packet;
-use crate::sim::world::World;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::sim::network::Packet;
+use quorarium_engine::sim::world::World;
 
 /// The progress at the receiver, and at the place where a message waits for its turn to arrive.
 const WHOLE: u64 = 1_000_000;

@@ -4,8 +4,8 @@
 //! seen. An order of the whole history would also be an order of such a part, so a part without an order proves the verdict.
 
 use super::{BUDGET, ClientHistory};
-use crate::protocol::sort::sort_by_number;
-use crate::sim::linearize::{self, Finding};
+use quorarium_engine::protocol::sort::sort_by_number;
+use quorarium_engine::sim::linearize::{self, Finding};
 
 /// A conflict is sought among this many of the latest calls, so that a long run stays quick to draw.
 const SUSPECTS_MAX: usize = 128;

@@ -1,7 +1,7 @@
 //! Checks an order of the calls that a reader has chosen.
 
 use super::ClientHistory;
-use crate::sim::linearize::access;
+use quorarium_engine::sim::linearize::access;
 
 /// A read whose result differs from the value that a single copy would have had at its place in an order.
 pub(crate) struct Contradiction<'a> {

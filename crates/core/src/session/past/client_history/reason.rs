@@ -1,10 +1,10 @@
 //! Says why no order explains a reply, in a simulated history and in a typed one alike.
 
 use super::ClientHistory;
-use crate::language::tr;
-use crate::machine::key_value::written_key;
-use crate::protocol::sort::sort_by_number;
-use crate::wording::and_list;
+use quorarium_engine::machine::key_value::written_key;
+use quorarium_engine::protocol::sort::sort_by_number;
+use quorarium_engine::translation::tr;
+use quorarium_engine::wording::and_list;
 
 /// A larger conflict is counted, because its names would not fit above a picture.
 const NAMED_MAX: usize = 4;

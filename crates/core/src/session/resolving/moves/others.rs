@@ -1,11 +1,11 @@
 //! The choice that `invite any` gives: the same action, with another node or client as its actor.
 
 use super::{Actor, Move};
-use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::scenario::phrase::NodeVerb;
 use crate::scenario::statement::Statement;
 use crate::scenario::word::Word;
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::{Cluster, NodeId, NodeSet};
+use quorarium_engine::sim::world::World;
 
 /// The statements of the other actors. A move such as a partition or a setting has none.
 pub(super) fn of(action: &Move, statement: &Statement, world: &World) -> Vec<Statement> {

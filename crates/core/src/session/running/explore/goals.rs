@@ -1,15 +1,15 @@
 //! The conditions that "Can this happen?" searches for, and the branches that show its answers.
 
 use super::{Reached, is_history, is_timed};
-use crate::protocol::rule::Rule;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::evaluate::Facts;
 use crate::scenario::vocabulary::{Introduced, Vocabulary};
 use crate::session::Session;
 use crate::session::past::bookmark::Bookmark;
-use crate::sim::action::Action;
-use crate::sim::world::World;
+use quorarium_engine::protocol::rule::Rule;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::world::World;
 use std::cell::Cell;
 
 /// Conditions, each of which stays open until a schedule has made it true.

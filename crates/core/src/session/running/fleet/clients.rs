@@ -1,10 +1,10 @@
 //! The requests of a Multi-Raft run over time, which the plain picture draws but the cluster's history does not keep.
 
 use super::FleetSession;
-use crate::protocol::command::{Operation, Reply};
-use crate::protocol::time::Micros;
-use crate::protocol::value::Value;
 use crate::scenario::evaluate::Facts;
+use quorarium_engine::protocol::command::{Operation, Reply};
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::value::Value;
 use std::collections::BTreeMap;
 
 /// How long a client of Multi-Raft waits for a reply.

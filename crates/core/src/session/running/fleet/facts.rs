@@ -2,21 +2,21 @@
 
 use super::perform::stores;
 use crate::catalog::find_protocol;
-use crate::fleet::descriptor::RangeId;
-use crate::fleet::invariants::OUTCOMES;
-use crate::fleet::variables::{GLOBALS, Named, OF_CLIENTS, OF_RANGES, OF_STORES};
-use crate::fleet::{Fleet, store_name};
-use crate::protocol::cluster::NodeId;
-use crate::protocol::domain::Domain;
-use crate::protocol::value::Value;
-use crate::protocol::variables::{Contents, Variables};
 use crate::scenario::evaluate::Facts;
 use crate::scenario::word::unknown;
 use crate::session::resolving::facts::{
     LINEARIZE_BUDGET, domain, is_linearizable, roles, unknown_among,
 };
 use crate::session::resolving::resolve::client_of;
-use crate::sim::linearize;
+use quorarium_engine::fleet::descriptor::RangeId;
+use quorarium_engine::fleet::invariants::OUTCOMES;
+use quorarium_engine::fleet::variables::{GLOBALS, Named, OF_CLIENTS, OF_RANGES, OF_STORES};
+use quorarium_engine::fleet::{Fleet, store_name};
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::domain::Domain;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::protocol::variables::{Contents, Variables};
+use quorarium_engine::sim::linearize;
 
 fn names<T>(table: &[Named<T>]) -> Vec<String> {
     table.iter().map(|(name, _)| name.to_string()).collect()

@@ -1,14 +1,13 @@
 //! A range as an ordinary Raft lab.
 
-use crate::fleet::Fleet;
-use crate::fleet::SECOND;
-use crate::fleet::descriptor::RangeId;
-use crate::fleet::record::Unrecorded;
-use crate::protocol::time::Micros;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse_statement;
 use crate::session::Session;
 use crate::session::opening::open::open_scenario;
+use quorarium_engine::fleet::descriptor::RangeId;
+use quorarium_engine::fleet::record::Unrecorded;
+use quorarium_engine::fleet::{Fleet, SECOND};
+use quorarium_engine::protocol::time::Micros;
 
 /// Replays a range's inputs up to an instant in a lab. The session is positioned there, and its recorded future wakes
 /// the range so that it runs by itself.

@@ -1,19 +1,20 @@
 //! The actions and settings of Multi-Raft. A statement that is rejected changes nothing.
 
-use crate::fleet::descriptor::RangeId;
-use crate::fleet::operator::Goal;
-use crate::fleet::options::Options;
-use crate::fleet::{Fate, Fleet, Label, StoreId, store_name};
-use crate::protocol::cluster::Cluster;
 use crate::scenario::command::CommandText;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::grammar::link;
 use crate::scenario::phrase::{FleetVerb, Link, LinkEnd, MessageVerb, NodeVerb, Selector};
-use crate::scenario::statement::{AnnotationKind, Place, Statement};
+use crate::scenario::statement::{Place, Statement};
 use crate::scenario::token::{TokenReader, split_again};
 use crate::scenario::word::{Switch, Word, unknown};
 use crate::session::opening::setup::{check_no_quorum_size, switchable};
 use crate::session::resolving::resolve::{self, USUAL_CLIENT};
+use quorarium_engine::fleet::descriptor::RangeId;
+use quorarium_engine::fleet::operator::Goal;
+use quorarium_engine::fleet::options::Options;
+use quorarium_engine::fleet::{Fate, Fleet, Label, StoreId, store_name};
+use quorarium_engine::protocol::cluster::Cluster;
+use quorarium_engine::sim::history::AnnotationKind;
 
 /// The names of the stores.
 pub fn stores(fleet: &Fleet) -> Cluster {

@@ -2,18 +2,19 @@
 
 use super::perform::{configured, unsupported};
 use crate::catalog::find_protocol;
-use crate::fleet::descriptor::RangeId;
-use crate::fleet::options::Options;
-use crate::fleet::{Fleet, REPLICAS_MAX, STORES_MAX, Setup};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::drawing::{PictureChoice, PictureKind};
 use crate::scenario::number::count;
 use crate::scenario::phrase::{ClusterSpec, Members};
 use crate::scenario::picture_parts::Parts;
-use crate::scenario::statement::{AnnotationKind, Scenario, Statement};
+use crate::scenario::statement::{Scenario, Statement};
 use crate::scenario::token::split_again;
 use crate::scenario::word::{Word, unknown};
 use crate::session::opening::setup::set_up;
+use quorarium_engine::fleet::descriptor::RangeId;
+use quorarium_engine::fleet::options::Options;
+use quorarium_engine::fleet::{Fleet, REPLICAS_MAX, STORES_MAX, Setup};
+use quorarium_engine::sim::history::AnnotationKind;
 
 /// The cluster before anything has happened, and the setup lines that describe it.
 pub fn read(scenario: &Scenario, watched: Option<RangeId>) -> Result<(Fleet, String), Diagnostic> {

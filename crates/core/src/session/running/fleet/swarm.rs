@@ -2,12 +2,12 @@
 //! must recover.
 
 use super::FleetSession;
-use crate::fleet::descriptor::RangeId;
-use crate::fleet::{Fleet, StoreSet, store_name};
-use crate::protocol::time::Micros;
 use crate::random::Random;
 use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
 use crate::scenario::parse::parse_statement;
+use quorarium_engine::fleet::descriptor::RangeId;
+use quorarium_engine::fleet::{Fleet, StoreSet, store_name};
+use quorarium_engine::protocol::time::Micros;
 
 /// The keys that clients use. There are only a few, so that requests conflict.
 const KEYS: [&str; 8] = ["b", "e", "h", "k", "n", "q", "t", "w"];
@@ -136,7 +136,7 @@ impl Run {
         {
             self.attempt(line)?;
         }
-        for (outcome, _) in &crate::fleet::invariants::OUTCOMES {
+        for (outcome, _) in &quorarium_engine::fleet::invariants::OUTCOMES {
             self.attempt(&format!("expect holds(\"{outcome}\")"))?;
         }
         for key in KEYS {

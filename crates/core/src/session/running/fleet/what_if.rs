@@ -1,12 +1,12 @@
 //! Plays a reader's own action on Multi-Raft to its outcome, and takes it back.
 
 use super::FleetSession;
-use crate::protocol::time::Micros;
-use crate::protocol::value::Value;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::evaluate::Facts;
 use crate::scenario::statement::Statement;
-use crate::session::Simulation;
+use crate::session::running::simulation::Simulation;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::value::Value;
 
 /// The time between two looks at the cluster.
 const SLICE: Micros = Micros::from_millis(500);

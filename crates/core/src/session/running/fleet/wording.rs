@@ -1,7 +1,7 @@
 //! A Multi-Raft run in the words of the text that it was loaded from, with that text's comments and checks.
 
 use super::{FleetSession, TextEnd};
-use crate::protocol::time::Micros;
+use quorarium_engine::protocol::time::Micros;
 
 impl FleetSession {
     /// Like [`FleetSession::to_scenario`], but begins with `loaded`, the text that this session was loaded from, if that leads

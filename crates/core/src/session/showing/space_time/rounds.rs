@@ -5,10 +5,10 @@
 //! If its link is already taken there, it is a retry, and opens a new column.
 
 use super::{Delivery, MessagePath, QuorumMark, SpaceTime, Wording};
-use crate::protocol::cluster::NodeId;
-use crate::protocol::phases::MessagePhase;
-use crate::protocol::sort::sort_by_number;
 use crate::session::showing::scene::MessageEnd;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::phases::MessagePhase;
+use quorarium_engine::protocol::sort::sort_by_number;
 use std::collections::BTreeMap;
 
 /// A timeout joins the column of an earlier one only if at most this many exchanges began since.

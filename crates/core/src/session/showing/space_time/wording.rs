@@ -1,10 +1,10 @@
 //! The words with which a diagram labels a message.
 
-use crate::language::tr;
-use crate::protocol::command::{Reply, written};
 use crate::session::showing::scene;
-use crate::sim::network::{Body, Packet};
-use crate::sim::world::World;
+use quorarium_engine::protocol::command::{Reply, written};
+use quorarium_engine::sim::network::{Body, Packet};
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::tr;
 
 /// What a message's label says.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

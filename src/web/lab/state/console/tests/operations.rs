@@ -2,7 +2,7 @@
 
 use super::{assert_replays, enter, error, lab, output};
 use crate::web::lab::state::LabState;
-use quorarium_core::session::open::open_scenario;
+use quorarium_core::session::opening::open::open_scenario;
 
 /// The members that `endpoint health` reports as healthy, and those that it reports as unhealthy.
 fn health(state: &mut LabState) -> [String; 2] {

@@ -3,7 +3,7 @@
 use crate::sweep;
 use quorarium_core::console::Terminal;
 use quorarium_core::session::Session;
-use quorarium_core::session::open::open_scenario;
+use quorarium_core::session::opening::open::open_scenario;
 
 pub(super) const ETCD: &str =
     "cluster etcd 3\ntimeout A\nsettle\nrequest grant 1 ttl=9s\nrequest put /app/a 1\nrun 600ms\n";

@@ -4,12 +4,13 @@ use super::{assert_replays, enter, lab, output, shown};
 use crate::sweep;
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::sharing::ScenarioText;
-use quorarium_core::console::{Terminal, quoted, quoted_for_zkcli};
-use quorarium_core::protocol::command::Operation;
+use quorarium_core::console::Terminal;
 use quorarium_core::scenario::command::{CommandText, texts};
 use quorarium_core::scenario::parse::parse_statement;
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::services::etcd::command::{Op, Request};
+use quorarium_core::services::shell::{quoted, quoted_for_zkcli};
+use quorarium_engine::protocol::command::Operation;
 
 /// Words that mean something to a shell, to zkCli or to the scenario language.
 const AWKWARD: &[&str] = &[

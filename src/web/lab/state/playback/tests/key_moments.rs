@@ -4,8 +4,8 @@ use super::{FRAME_MS, Viewer};
 use crate::web::action::{Panel, UiAction};
 use crate::web::pace::Speed;
 use quorarium_core::link::ready::KUBERNETES;
-use quorarium_core::protocol::headline::Count;
-use quorarium_core::protocols::PROTOCOLS;
+use quorarium_engine::protocol::headline::Count;
+use quorarium_engine::protocols::PROTOCOLS;
 
 const RAFT: &str = "cluster raft 5\nseed 7\nrun until leader != none\nrun 20ms";
 

@@ -1,8 +1,9 @@
 //! How long a viewer waits for a result at 1×, in the labs as the menu opens them. `--nocapture` prints the times.
 
 use super::{FRAME_MS, Viewer};
-use crate::web::lab::state::{SEED, fresh_text};
+use crate::web::lab::state::fresh_text;
 use quorarium_core::link::ready::{KUBERNETES, ReadyLab};
+use quorarium_core::session::editing::reader::SEED;
 
 impl Viewer {
     fn from_menu(protocol: &str) -> Viewer {

@@ -4,15 +4,15 @@ use super::super::plan::{Arrangement, GAP, Plan};
 use super::super::route::Route;
 use super::chips::{self, SPACE};
 use super::{Layers, is_upright, replace_logs, signs};
-use crate::language::tr;
-use crate::protocol::cluster::NodeSet;
-use crate::protocol::quorum_sizes::QuorumKind;
 use crate::render::parts::layout::{Bounds, count};
 use crate::render::parts::links;
 use crate::render::{Anchor, Point, Shape};
 use crate::scenario::picture_parts::Part;
 use crate::session::Session;
 use crate::session::showing::scene::{MessageEnd, MessageScene, Scene};
+use quorarium_engine::protocol::cluster::NodeSet;
+use quorarium_engine::protocol::quorum_sizes::QuorumKind;
+use quorarium_engine::translation::tr;
 
 /// The radius of the corners of a band.
 const CORNER: i32 = 110;

@@ -1,10 +1,10 @@
 //! Chips, which are boxes that read like log entries, and texts that have a shorter form for a small place.
 
 use super::super::words::{Boxed, Type};
-use crate::language::tr;
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Bounds, count};
 use crate::render::{Anchor, Form, Point, Shape};
+use quorarium_engine::translation::tr;
 
 /// The space between two chips, and between a chip and the edge of its shelf.
 pub(super) const SPACE: i32 = 50;

@@ -8,11 +8,6 @@ use super::super::route::Route;
 use super::super::words::{hue, reworded};
 use super::super::{clients, network, roles};
 use super::{Layers, Subject, chips, is_upright, replace_logs};
-use crate::language::tr;
-use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::headline::in_words;
-use crate::protocol::membership::Standing;
-use crate::protocol::time::Micros;
 use crate::render::marks::quorum;
 use crate::render::parts::layout::{Bounds, along, count};
 use crate::render::parts::node;
@@ -22,7 +17,12 @@ use crate::scenario::picture_parts::Part;
 use crate::session::Session;
 use crate::session::showing::configurations::Outline;
 use crate::session::showing::scene::{MessageEnd, MessageScene, Scene};
-use crate::wording::and_list;
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::headline::in_words;
+use quorarium_engine::protocol::membership::Standing;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::tr;
+use quorarium_engine::wording::and_list;
 use rows::Rows;
 
 pub(super) static CONFIGURATIONS: Subject = Subject {

@@ -15,9 +15,6 @@ use super::people::{self, Status, is_resource, node_of};
 use super::{
     Layers, Subject, across, area, copies, event_mark, is_event, is_upright, signs, take_area,
 };
-use crate::language::{lookup, tr};
-use crate::protocol::sort::sort_by_number;
-use crate::protocol::time::Micros;
 use crate::render::parts::layout::{Bounds, count};
 use crate::render::{Anchor, Point, Shape};
 use crate::scenario::picture_parts::Part;
@@ -25,6 +22,9 @@ use crate::services::recipe::Lock;
 use crate::services::recipe::view::Column;
 use crate::session::showing::plain_contents::Caller;
 use crate::session::showing::scene::{MessageEnd, MessageScene};
+use quorarium_engine::protocol::sort::sort_by_number;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::{lookup, tr};
 
 pub(super) static LOCKS: Subject =
     Subject { part: Part::Locks, prepare: bands::prepare, arrange, route, mark: event_mark, draw };

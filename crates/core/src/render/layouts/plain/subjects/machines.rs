@@ -7,10 +7,6 @@ use super::bands::{self, Band, Needs};
 use super::chips::{self, Chip, Look, SPACE};
 use super::people::node_of;
 use super::{Layers, Subject, area, connect, etcd_view, is_upright, take_area, terminal};
-use crate::language::tr;
-use crate::protocol::inspect::LogCell;
-use crate::protocol::service::Program;
-use crate::protocol::time::Micros;
 use crate::render::parts::layout::{Bounds, count};
 use crate::render::parts::target::Target;
 use crate::render::{Anchor, Form, Length, Point, Shape};
@@ -21,6 +17,10 @@ use crate::services::etcd::kubernetes::{API_SERVER, CONTROLLERS, KUBECTL, KUBELE
 use crate::session::Session;
 use crate::session::showing::decided::cell_at;
 use crate::session::showing::scene::{NodeScene, Scene};
+use quorarium_engine::protocol::inspect::LogCell;
+use quorarium_engine::protocol::service::Program;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::tr;
 
 pub(super) static MACHINES: Subject = Subject {
     part: Part::Machines,

@@ -3,7 +3,6 @@
 use super::super::clients;
 use super::super::plan::{ClientPlace, Plan};
 use super::chips;
-use crate::language::tr;
 use crate::render::parts::layout::{Bounds, count};
 use crate::render::parts::node;
 use crate::render::parts::target::Target;
@@ -11,6 +10,7 @@ use crate::render::{Anchor, Point, Shape};
 use crate::services::recipe::resource;
 use crate::session::showing::plain_contents::Caller;
 use crate::session::showing::scene::{MessageEnd, Scene};
+use quorarium_engine::translation::tr;
 
 /// The most letters of a command that is shown in full. Of a longer one, the verb is enough.
 const SHORT_COMMAND: usize = 12;

@@ -6,9 +6,6 @@ use super::super::plan::{Arrangement, GAP, Plan};
 use super::chips::{self, SPACE};
 use super::squares::{Block, END, Scale, Track};
 use super::{Layers, Subject, area, bands, is_upright, take_area};
-use crate::language::tr;
-use crate::protocol::time::Micros;
-use crate::protocol::value::grouped;
 use crate::render::parts::layout::{Bounds, count};
 use crate::render::parts::links;
 use crate::render::{Anchor, Point, Shape};
@@ -16,6 +13,9 @@ use crate::scenario::picture_parts::Part;
 use crate::session::Session;
 use crate::session::showing::flow::{Batch, Flow, writes};
 use crate::session::showing::scene::Scene;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::value::grouped;
+use quorarium_engine::translation::tr;
 
 pub(super) static PIPE: Subject =
     Subject { part: Part::Pipe, prepare, arrange, route: |_, _, _| None, mark: |_, _| None, draw };

@@ -2,9 +2,9 @@
 
 use super::super::plan::Plan;
 use super::super::route::Route;
-use crate::protocol::time::Micros;
 use crate::render::parts::links;
 use crate::render::{Form, Length, Point, Shape};
+use quorarium_engine::protocol::time::Micros;
 
 /// The path of an eye, which is 14 pixels wide.
 pub(super) const EYE: &str = "M-7 0Q0-8 7 0 0 8-7 0zM0-1.3a1.3 1.3 0 1 0 .1 0";

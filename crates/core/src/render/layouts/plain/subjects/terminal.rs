@@ -3,12 +3,12 @@
 use super::super::plan::{GAP, Plan};
 use super::chips::{self, SPACE};
 use super::etcd_view;
-use crate::language::tr;
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Bounds, count};
 use crate::render::parts::node;
 use crate::render::parts::target::Target;
 use crate::render::{Anchor, Point, Shape};
+use quorarium_engine::translation::tr;
 
 /// The height of a terminal with so many lines.
 pub(super) fn height(plan: &Plan, lines: i32) -> i32 {

@@ -11,9 +11,6 @@ use super::people::{self, Status, is_resource, node_of};
 use super::{
     Layers, Subject, area, copies, event_mark, is_event, is_upright, replace_logs, signs, take_area,
 };
-use crate::language::tr;
-use crate::protocol::sort::sort_by_number;
-use crate::protocol::time::Micros;
 use crate::render::parts::layout::{Bounds, count, outer_radius};
 use crate::render::parts::node;
 use crate::render::{Point, Shape};
@@ -22,6 +19,9 @@ use crate::services::copies::Copies;
 use crate::services::recipe::Lock;
 use crate::session::showing::scene::MessageEnd;
 use card::Card;
+use quorarium_engine::protocol::sort::sort_by_number;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::tr;
 
 pub(super) static TREE: Subject = Subject {
     part: Part::Tree,

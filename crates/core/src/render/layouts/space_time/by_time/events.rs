@@ -1,12 +1,12 @@
 //! The marker of each step, and the stretches of a lane between changes of role or term.
 
-use crate::language::tr;
-use crate::protocol::inspect::Glyph;
 use crate::render::layouts::space_time::Diagram;
 use crate::render::parts::target::Target;
 use crate::render::{Form, Length, Point, Shape, px};
 use crate::session::showing::space_time::{Appearance, LaneEvent};
-use crate::sim::event::EventKind;
+use quorarium_engine::protocol::inspect::Glyph;
+use quorarium_engine::sim::event::EventKind;
+use quorarium_engine::translation::tr;
 
 const SCISSORS: &str = "M-3.5-2.500 5 3.500M-3.5 2.500 5-3.500M-4.5-4.500a1.700 1.700 0 1 0 .1 0zM-4.5 1.200a1.700 1.700 0 1 0 .1 0z";
 

@@ -9,7 +9,7 @@ use crate::render::parts::layout::Bounds;
 use crate::render::parts::node::shortened;
 use crate::render::parts::room::Room;
 use crate::render::{Anchor, Point, Shape};
-use crate::sim::event::EventKind;
+use quorarium_engine::sim::event::EventKind;
 
 /// The height of a note, and its distance from its lane.
 const HEIGHT: i32 = 170;

@@ -2,14 +2,14 @@
 
 use super::super::wait::has_leaders;
 use super::{Span, Wording};
-use crate::language::{lookup, tr};
-use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::profile::Workload;
-use crate::protocol::quorum_sizes::QuorumKind;
 use crate::session::Session;
-use crate::sim::event::EventKind;
-use crate::sim::history::Record;
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::profile::Workload;
+use quorarium_engine::protocol::quorum_sizes::QuorumKind;
+use quorarium_engine::sim::event::EventKind;
+use quorarium_engine::sim::history::Record;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::{lookup, tr};
 
 pub(super) struct Change<'s> {
     pub session: &'s Session,

@@ -3,8 +3,8 @@
 use super::super::wait::{has_leaders, working_leader};
 use super::change::Change;
 use super::finding::{Finding, Weight};
-use crate::language::tr;
-use crate::sim::event::EventKind;
+use quorarium_engine::sim::event::EventKind;
+use quorarium_engine::translation::tr;
 
 /// Says how the follower at one end of the last dropped message has recovered. Any other effect has a finding of its own.
 pub(super) fn finding(change: &Change) -> Option<Finding> {

@@ -1,9 +1,9 @@
 //! One thing that a what-if can say, and the choice of those that fit on the screen.
 
 use super::WhatIf;
-use crate::language::tr;
-use crate::session::why_not::Subject;
-use crate::wording::{sentences, without_period};
+use crate::session::explaining::why_not::Subject;
+use quorarium_engine::translation::tr;
+use quorarium_engine::wording::{sentences, without_period};
 
 /// The most sentences below the headline.
 const DETAILS_MAX: usize = 2;

@@ -2,13 +2,13 @@
 
 use super::change::Change;
 use super::finding::{Finding, Weight};
-use crate::language::tr;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::command::CommandKind;
-use crate::protocol::inspect::LogCell;
-use crate::protocol::quorum_sizes::QuorumKind;
-use crate::sim::world::World;
-use crate::wording::and_list;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::command::CommandKind;
+use quorarium_engine::protocol::inspect::LogCell;
+use quorarium_engine::protocol::quorum_sizes::QuorumKind;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::tr;
+use quorarium_engine::wording::and_list;
 
 /// A node that is in the middle of a change, with its latest configuration entry. If some node decides, only that one counts,
 /// because the others' entries are going to be overwritten.

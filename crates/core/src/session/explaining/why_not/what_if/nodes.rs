@@ -6,14 +6,14 @@ use super::super::{Fate, roll_call};
 use super::change::Change;
 use super::finding::{Finding, Weight};
 use super::progress::out_of_earshot;
-use crate::language::tr;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::consequence::Consequence;
-use crate::protocol::headline::in_words;
-use crate::protocol::quorum_sizes::QuorumKind::Commit;
-use crate::session::why_not::Subject;
-use crate::sim::event::EventKind;
-use crate::sim::world::World;
+use crate::session::explaining::why_not::Subject;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::consequence::Consequence;
+use quorarium_engine::protocol::headline::in_words;
+use quorarium_engine::protocol::quorum_sizes::QuorumKind::Commit;
+use quorarium_engine::sim::event::EventKind;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::tr;
 
 /// If the cluster never `settles`, its present leader is not worth naming.
 pub(super) fn findings(change: &Change, settles: bool, is_leader_named: bool) -> Vec<Finding> {

@@ -3,10 +3,10 @@
 use super::super::client::is_committed;
 use super::change::Change;
 use super::finding::{Finding, Weight};
-use crate::language::tr;
-use crate::protocol::command::{CallId, Reply, in_sentence};
-use crate::sim::event::EventKind;
-use crate::sim::world::World;
+use quorarium_engine::protocol::command::{CallId, Reply, in_sentence};
+use quorarium_engine::sim::event::EventKind;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::tr;
 
 /// Tells the reader about that request, and about its result.
 pub(super) fn finding(change: &Change) -> Option<Finding> {

@@ -7,15 +7,15 @@ use super::super::{Subject, cause, remedy};
 use super::change::Change;
 use super::finding::{Finding, Weight};
 use super::{nodes, proposals};
-use crate::language::{lookup, tr};
-use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::command::in_sentence;
-use crate::protocol::consequence::Consequence;
-use crate::protocol::headline::{capitalised, in_words};
-use crate::protocol::invariant::{in_plain_words, title};
-use crate::protocol::profile::Workload;
-use crate::protocol::quorum_sizes::QuorumKind::{Commit, Election};
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::command::in_sentence;
+use quorarium_engine::protocol::consequence::Consequence;
+use quorarium_engine::protocol::headline::{capitalised, in_words};
+use quorarium_engine::protocol::invariant::{in_plain_words, title};
+use quorarium_engine::protocol::profile::Workload;
+use quorarium_engine::protocol::quorum_sizes::QuorumKind::{Commit, Election};
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::{lookup, tr};
 
 /// The worst thing that has gone wrong since the reader acted.
 pub(super) fn broken_guarantee(change: &Change) -> Option<Finding> {

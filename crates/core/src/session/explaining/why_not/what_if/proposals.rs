@@ -6,15 +6,15 @@ use super::super::wait::Wait;
 use super::change::Change;
 use super::finding::{Finding, Weight};
 use super::progress::{can_decide, stalled};
-use crate::language::tr;
-use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::command::in_sentence;
-use crate::protocol::headline::{capitalised, in_words};
-use crate::protocol::inspect::{NodeView, ProposalView};
-use crate::protocol::value::Value;
-use crate::sim::event::EventKind;
-use crate::sim::network::Packet;
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::command::in_sentence;
+use quorarium_engine::protocol::headline::{capitalised, in_words};
+use quorarium_engine::protocol::inspect::{NodeView, ProposalView};
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::sim::event::EventKind;
+use quorarium_engine::sim::network::Packet;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::tr;
 
 pub(super) fn findings(change: &Change) -> Vec<Finding> {
     let world = change.after;

@@ -3,11 +3,11 @@
 use super::super::trial::{PATIENCE, STEPS_MAX, STEPS_MIN};
 use super::super::wait::{has_leaders, working_leader};
 use super::clients::working_server;
-use crate::protocol::cluster::NodeId;
-use crate::protocol::digest::Digest;
-use crate::protocol::profile::Workload;
-use crate::protocol::value::Value;
-use crate::sim::world::World;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::digest::Digest;
+use quorarium_engine::protocol::profile::Workload;
+use quorarium_engine::protocol::value::Value;
+use quorarium_engine::sim::world::World;
 
 /// A cluster that has held this many elections in a row is not going to settle.
 const ELECTIONS_MAX: usize = 12;

@@ -4,11 +4,11 @@ use super::super::wait::working_leader;
 use super::change::Change;
 use super::finding::{Finding, Weight};
 use super::{Span, Wording, settling};
-use crate::language::tr;
-use crate::protocol::time::Micros;
-use crate::protocol::value::grouped;
 use crate::session::Session;
 use crate::session::showing::flow::Speed;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::protocol::value::grouped;
+use quorarium_engine::translation::tr;
 
 /// The queue is replaced this many times before the speed is read, so that no write has waited through the change itself.
 const TURNOVERS: u64 = 4;

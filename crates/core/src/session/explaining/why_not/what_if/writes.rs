@@ -8,16 +8,16 @@ use super::change::Change;
 use super::finding::{Finding, Weight};
 use super::progress::can_decide;
 use super::{Wording, clients};
-use crate::language::tr;
-use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::command::{CallId, CommandKind, Operation, Reply, in_sentence};
-use crate::protocol::consequence::Consequence;
-use crate::protocol::headline::capitalised;
-use crate::protocol::inspect::LogCell;
-use crate::protocol::quorum_sizes::QuorumKind::Commit;
-use crate::sim::client::Client;
-use crate::sim::world::World;
-use crate::wording::and_list;
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::command::{CallId, CommandKind, Operation, Reply, in_sentence};
+use quorarium_engine::protocol::consequence::Consequence;
+use quorarium_engine::protocol::headline::capitalised;
+use quorarium_engine::protocol::inspect::LogCell;
+use quorarium_engine::protocol::quorum_sizes::QuorumKind::Commit;
+use quorarium_engine::sim::client::Client;
+use quorarium_engine::sim::world::World;
+use quorarium_engine::translation::tr;
+use quorarium_engine::wording::and_list;
 
 struct Write {
     /// The label of its entries.

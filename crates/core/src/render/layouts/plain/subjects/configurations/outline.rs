@@ -2,11 +2,11 @@
 
 use super::super::super::plan::{GAP, Plan};
 use super::rows::Rows;
-use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::sort::sort_by_number;
 use crate::render::Point;
 use crate::render::marks::quorum;
 use crate::render::parts::layout::{Bounds, along, length};
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::sort::sort_by_number;
 
 /// How far the outermost outline keeps inside its cells, how much further each next one does, and the most for the third.
 const OUTERMOST: i32 = 35;

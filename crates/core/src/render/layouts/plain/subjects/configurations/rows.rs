@@ -6,12 +6,12 @@ use super::super::super::words::Type;
 use super::super::super::{clients, ring};
 use super::super::{area, is_upright, take_area};
 use super::outline::{DEEPEST, SPINE};
-use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::sort::sort_by_number;
 use crate::render::Point;
 use crate::render::parts::layout::{Bounds, count};
 use crate::render::parts::node;
 use crate::session::showing::configurations::Outline;
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
+use quorarium_engine::protocol::sort::sort_by_number;
 
 /// The servers that a row has at first. It gets more if there would be too many rows.
 const ROW_LENGTH: usize = 3;

@@ -3,12 +3,12 @@
 use super::{
     Band, Chip, Layers, Look, Needs, Plan, Route, SPACE, chips, column, is_upright, people,
 };
-use crate::language::tr;
 use crate::render::parts::layout::Bounds;
 use crate::render::parts::target::Target;
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::services::recipe::Kind;
 pub(super) use crate::services::recipe::resource::NAME;
+use quorarium_engine::translation::tr;
 
 /// What its band needs, if the story ever uses the lock. A controller writes to the service instead.
 pub(super) fn needs(plan: &Plan) -> Option<Needs> {

@@ -1,10 +1,10 @@
 //! Draws each watch as a dotted line from the watched znode or key to its client, with an eye on it.
 
 use super::{Layers, Places, Plan, Route, column, has_live_node, is_event, node_of, people, signs};
-use crate::language::tr;
-use crate::protocol::cluster::NodeId;
 use crate::render::{Point, Shape};
 use crate::services::recipe::view::Node;
+use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::translation::tr;
 
 fn is_watcher(plan: &Plan, index: usize, node: &Node) -> bool {
     node.watchers.contains(NodeId(node_of(&plan.callers[index]) as u8))

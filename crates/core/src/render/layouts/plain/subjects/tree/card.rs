@@ -3,14 +3,14 @@
 use super::super::chips::{self, Chip, Look, SPACE};
 use super::super::signs;
 use super::{GAP, Plan, Type, named};
-use crate::language::tr;
-use crate::protocol::sort::sort_by_number;
-use crate::protocol::time::Micros;
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Bounds, count};
 use crate::render::parts::node;
 use crate::render::{Anchor, Point, Shape};
 use crate::services::copies::{Copies, Detail, Item, ServerCopy};
+use quorarium_engine::protocol::sort::sort_by_number;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::tr;
 
 pub(super) struct Card<'a> {
     pub plan: &'a Plan<'a>,
