@@ -9,7 +9,6 @@ mod encoding;
 mod explore;
 mod figures;
 mod first_screens;
-mod fleet;
 mod folder;
 mod fonts;
 #[cfg(feature = "png")]
@@ -22,6 +21,7 @@ mod languages;
 mod lessons;
 mod manual;
 mod measure;
+mod multi_raft;
 mod notes;
 mod output;
 #[cfg(feature = "png")]
@@ -203,7 +203,7 @@ fn dispatch(command: Command, limits: Limits) -> Result<u8, Failure> {
             measure::list(&folder, &out, limits).map(|()| 0)
         }
         Command::Range { file, range, strict } => {
-            print(fleet::range(&file, &range, limits, strict)?)
+            print(multi_raft::range(&file, &range, limits, strict)?)
         }
         Command::Check(arguments) => Ok(check::run(&arguments, limits)),
         Command::Compile(arguments) => lessons::compile(&arguments, limits),

@@ -29,13 +29,13 @@ pub(crate) mod experiments;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod find;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod fleet;
-#[cfg(target_arch = "wasm32")]
 mod home;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod language;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod learn;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod multi_raft;
 #[cfg(target_arch = "wasm32")]
 mod pages;
 #[cfg(target_arch = "wasm32")]

@@ -189,7 +189,7 @@ pub fn draws_subject(lesson: &Lesson, part: usize) -> bool {
 
 fn chunks_of_part(lesson: &Lesson, part: usize) -> Vec<String> {
     match lesson.set_up_of(part).and_then(|at| lesson.parts[at].blocks.first()) {
-        _ if lesson.has_fleet(part) => vec!["raft".to_string(), "fleet_lesson".to_string()],
+        _ if lesson.has_multi_raft(part) => vec!["raft".to_string(), "fleet_lesson".to_string()],
         Some(Block::Scenario(text)) => {
             let is_usual =
                 parse(text).unwrap_or_default().protocols().into_iter().any(usually_shows_history);

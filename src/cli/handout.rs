@@ -1,7 +1,7 @@
 //! `quorarium handout`: a story as an HTML document for printing.
 
-use super::fleet::is_fleet;
 use super::input::{Input, Limits};
+use super::multi_raft::is_multi_raft;
 use super::strict::Strict;
 use super::{Failure, fonts, run};
 use quorarium_core::handout::{Handout, Options};
@@ -28,7 +28,7 @@ pub struct Arguments {
 pub fn document(arguments: &Arguments, limits: Limits) -> Result<String, Failure> {
     let input = Input::scenario(&arguments.file, limits)?;
     let invalid = |why: &str| Failure::invalid(format!("{}: {why}", input.name));
-    if is_fleet(&input.text) {
+    if is_multi_raft(&input.text) {
         return Err(invalid("Multi-Raft has no stories: use `quorarium render` for a picture"));
     }
 

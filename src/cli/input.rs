@@ -10,7 +10,7 @@ use quorarium_core::lesson::collection::File;
 use quorarium_core::presets;
 use quorarium_core::scenario::diagnostic::{Diagnostic, ErrorKind};
 use quorarium_core::scenario::word::did_you_mean;
-use quorarium_core::session::running::fleet;
+use quorarium_core::session::running::multi_raft;
 use std::fs;
 use std::io::{self, Read};
 use std::path::Path;
@@ -90,7 +90,7 @@ pub fn read_at_most(source: impl Read, most: u64) -> Result<Vec<u8>, String> {
 
 /// Every built-in scenario, by a name such as `raft/figure-8`.
 pub fn built_in() -> impl Iterator<Item = (String, &'static str)> {
-    let labs = presets::all().chain(fleet::presets::PRESETS);
+    let labs = presets::all().chain(multi_raft::presets::PRESETS);
     let labs = labs.map(|it| (format!("{}/{}", it.protocol, it.name), it.text));
     let comparisons = COMPARISONS.iter().map(|it| (format!("compare/{}", it.name), it.text));
     labs.chain(comparisons)

@@ -2,8 +2,8 @@
 
 mod story;
 
-use super::fleet::{end_of, is_fleet};
 use super::input::{Input, Limits};
+use super::multi_raft::{end_of, is_multi_raft};
 use super::output::{self, warn};
 use super::strict::Strict;
 use super::{Failure, measure, notes, png, run};
@@ -11,14 +11,14 @@ use clap::ValueEnum;
 use quorarium_core::compare::{self, report};
 use quorarium_core::experiment::{self, Experiment};
 use quorarium_core::render::charts::client_history;
-use quorarium_core::render::charts::fleet::{self, Moment};
+use quorarium_core::render::charts::multi_raft::{self, Moment};
 use quorarium_core::render::layouts::space_time::Arrangement;
 use quorarium_core::render::markup::stylesheet::{Theme, stylesheet};
 use quorarium_core::render::stills::{mermaid, still};
 use quorarium_core::scenario::drawing::PictureKind;
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::session::Session;
-use quorarium_core::session::running::fleet::FleetSession;
+use quorarium_core::session::running::multi_raft::MultiRaftSession;
 use quorarium_engine::protocol::profile::Workload;
 use std::io::{self, IsTerminal};
 use std::path::{Path, PathBuf};
@@ -204,7 +204,7 @@ pub fn render(arguments: &Arguments, limits: Limits) -> Result<(), Failure> {
 }
 
 fn is_cluster(input: &Input) -> bool {
-    !is_fleet(&input.text)
+    !is_multi_raft(&input.text)
         && !parse(&input.text).is_ok_and(|it| it.is_comparison() || it.is_experiment())
 }
 
@@ -239,8 +239,8 @@ fn still(arguments: &Arguments, input: &Input, limits: Limits) -> Result<String,
     if arguments.space_time.is_some() && !is_cluster(input) {
         return Err(Failure::invalid(NO_DIAGRAM));
     }
-    if is_fleet(&input.text) {
-        return of_fleet(arguments, &end_of(input, None, limits, arguments.strict)?.0);
+    if is_multi_raft(&input.text) {
+        return of_multi_raft(arguments, &end_of(input, None, limits, arguments.strict)?.0);
     }
     match parse(&input.text) {
         Ok(it) if it.is_comparison() => return of_comparison(arguments, input),
@@ -344,15 +344,15 @@ fn of_experiment(arguments: &Arguments, input: &Input) -> Result<String, Failure
     Ok(experiment::still::picture(&opened, &results, title, arguments.width(), &style))
 }
 
-fn of_fleet(arguments: &Arguments, session: &FleetSession) -> Result<String, Failure> {
-    let moment = Moment::new(session, session.fleet().now());
+fn of_multi_raft(arguments: &Arguments, session: &MultiRaftSession) -> Result<String, Failure> {
+    let moment = Moment::new(session, session.multi_raft().now());
     match (arguments.format(), arguments.at.or(arguments.from)) {
-        (Format::Svg | Format::Png, None) => Ok(fleet::still::picture(
+        (Format::Svg | Format::Png, None) => Ok(multi_raft::still::picture(
             &moment,
             arguments.width(),
             &stylesheet(arguments.theme.into()),
         )),
-        (Format::Text, None) => Ok(fleet::still::text(&moment)),
+        (Format::Text, None) => Ok(multi_raft::still::text(&moment)),
         _ => {
             let hint = "for a single step or a sequence diagram, render the output of `quorarium range FILE r1`";
             Err(Failure::invalid(format!(

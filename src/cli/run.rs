@@ -3,7 +3,7 @@
 use super::input::{Input, Limits};
 use super::output::{is_closed, say, warn, with_field, write};
 use super::strict::Strict;
-use super::{Failure, exit_code, fleet, history, notes, waiting};
+use super::{Failure, exit_code, history, multi_raft, notes, waiting};
 use quorarium_core::ask::start::Start;
 use quorarium_core::scenario::diagnostic::Diagnostic;
 use quorarium_core::scenario::evaluate::Facts;
@@ -51,12 +51,12 @@ fn run_one(file: &Path, arguments: &Arguments, limits: Limits) -> Result<u8, Fai
         ));
     }
 
-    if fleet::is_fleet(&input.text) {
-        let (session, warnings) = fleet::end_of(&input, None, limits, strict)?;
+    if multi_raft::is_multi_raft(&input.text) {
+        let (session, warnings) = multi_raft::end_of(&input, None, limits, strict)?;
         if wants_json {
-            write(fleet::json(&session, &warnings));
+            write(multi_raft::json(&session, &warnings));
         } else {
-            say(passed(&input, session.fleet()));
+            say(passed(&input, session.multi_raft()));
         }
     } else if wants_json {
         stream(&input, limits, arguments)?;
@@ -98,8 +98,8 @@ fn is_subject(line: &str) -> bool {
 
 /// Runs a scenario, and checks that each of its subjects is in the picture.
 pub fn check_story(input: &Input, limits: Limits, strict: Strict) -> Result<(), Failure> {
-    if fleet::is_fleet(&input.text) {
-        return fleet::end_of(input, None, limits, strict).map(drop);
+    if multi_raft::is_multi_raft(&input.text) {
+        return multi_raft::end_of(input, None, limits, strict).map(drop);
     }
 
     let mut played = runner::play(&input.text, limits.max_events, None);

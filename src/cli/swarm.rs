@@ -6,7 +6,7 @@ use quorarium_core::scenario::phrase::MULTI_RAFT;
 use quorarium_core::scenario::statement::MACHINE;
 use quorarium_core::session::exporting::swarm_export;
 use quorarium_core::session::opening::setup::with_machine;
-use quorarium_core::session::running::fleet::swarm::Run;
+use quorarium_core::session::running::multi_raft::swarm::Run;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::erased::AnyProtocol;
 use quorarium_engine::protocol::rule::Rule;
@@ -81,14 +81,14 @@ struct Tally {
 struct Hit {
     seed: u32,
     what: String,
-    /// The failure to be shrunk; none in a fleet, and if the simulation panicked.
+    /// The failure to be shrunk; none in a Multi-Raft cluster, and if the simulation panicked.
     failure: Option<Failure>,
 }
 
 /// Searches. Exit code 0: nothing was found; 1: something was; 2: the command line names something that does not exist.
 pub fn run(arguments: &Arguments) -> Result<u8, super::Failure> {
     if arguments.protocol == MULTI_RAFT {
-        return run_fleets(arguments);
+        return run_multi_rafts(arguments);
     }
     let (protocol, rule_off) = names(arguments).map_err(super::Failure::invalid)?;
     let options = SwarmOptions {
@@ -107,7 +107,7 @@ pub fn run(arguments: &Arguments) -> Result<u8, super::Failure> {
 }
 
 /// The same for fleets. A statement and what follows from it count as ten events.
-fn run_fleets(arguments: &Arguments) -> Result<u8, super::Failure> {
+fn run_multi_rafts(arguments: &Arguments) -> Result<u8, super::Failure> {
     if arguments.liars.or(arguments.nodes).is_some() {
         return Err(super::Failure::invalid("--liars and --nodes do not apply to Multi-Raft"));
     }
@@ -119,9 +119,9 @@ fn run_fleets(arguments: &Arguments) -> Result<u8, super::Failure> {
     let tally = search(arguments, |seed| {
         let mut run = Run::new(seed, None, &lines).unwrap_or_else(|error| panic!("{error}"));
         let outcome = run.disturb(arguments.events / 10).and_then(|()| run.recover());
-        let fleet = run.session.fleet();
+        let multi_raft = run.session.multi_raft();
         let first = outcome.err().map(|(line, why)| {
-            let scenario = run.session.to_scenario(fleet.now()) + &line + "\n";
+            let scenario = run.session.to_scenario(multi_raft.now()) + &line + "\n";
             Hit {
                 seed,
                 what: format!("{why}\n{}", save(MULTI_RAFT, seed, &scenario)),
@@ -130,8 +130,8 @@ fn run_fleets(arguments: &Arguments) -> Result<u8, super::Failure> {
         });
         Tally {
             seeds: 1,
-            events: fleet.counts().events,
-            committed: fleet.counts().answered,
+            events: multi_raft.counts().events,
+            committed: multi_raft.counts().answered,
             undecided: 0,
             first,
         }

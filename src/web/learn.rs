@@ -7,11 +7,11 @@ mod deck;
 mod ending;
 mod experiment;
 mod figure;
-mod fleet;
 mod goals;
 mod lesson;
 mod links;
 mod list;
+mod multi_raft;
 mod narrative;
 mod onward;
 mod part;
@@ -36,8 +36,8 @@ use super::widgets::still_buttons::Stills;
 use crate::web::browser::lazy::{Loaded, lazy};
 use crate::web::experiments::{self, Experiments};
 use crate::web::storage::progress;
-use fleet::FleetLessons;
 use list::List;
+use multi_raft::MultiRaftLessons;
 use quorarium_core::catalog::find_protocol;
 use quorarium_core::exercise::catalog::find_exercise_lesson;
 use quorarium_core::language::ENGLISH;
@@ -115,7 +115,7 @@ enum Needed {
     /// A path through a course.
     Path(LessonSource, LearningPath),
     /// A part of a lesson, the code that it runs on, and the path that the reader follows.
-    Part(fleet::PartOf, Code, Option<LearningPath>),
+    Part(multi_raft::PartOf, Code, Option<LearningPath>),
     /// A part with an exercise, which another page shows at this address.
     Exercise(String),
 }
@@ -124,7 +124,7 @@ enum Needed {
 enum Code {
     /// A protocol, and the code and styles of the latency breakdown if the part shows it.
     Cluster(&'static ProtocolEntry, Option<Loaded<Experiments>>),
-    Fleet(FleetLessons, &'static str),
+    MultiRaft(MultiRaftLessons, &'static str),
 }
 
 fn choose_language(needed: Option<&Needed>) {
@@ -161,7 +161,7 @@ fn show(
             score::begin(&part.0, &part.1);
             LAST.set(Some((part.1.clone(), part.0.clone())));
             match code {
-                Code::Fleet(pages, style) => {
+                Code::MultiRaft(pages, style) => {
                     styles.push(StyleSheet::new(style));
                     (pages.draw)(page, query, part)
                 }
@@ -297,7 +297,7 @@ async fn code(lesson: &Lesson, part: usize) -> Result<Code, String> {
     let missing = |title: &str| tr!("Couldn't load {title}.", title);
     let entry = protocol(lesson, part)?;
     stage::fetch(entry).await.map_err(|_| missing(entry.title))?;
-    if !lesson.has_fleet(part) {
+    if !lesson.has_multi_raft(part) {
         let experiments = match lesson.parts[part].shows_latency() {
             true => {
                 Some((experiments::CODE.load)().await.map_err(|_| missing(tr!("Experiments")))?)
@@ -306,14 +306,14 @@ async fn code(lesson: &Lesson, part: usize) -> Result<Code, String> {
         };
         return Ok(Code::Cluster(entry, experiments));
     }
-    let loaded = (fleet::CODE.load)().await.map_err(|_| missing("Multi-Raft"))?;
-    Ok(Code::Fleet(loaded.code, loaded.style))
+    let loaded = (multi_raft::CODE.load)().await.map_err(|_| missing("Multi-Raft"))?;
+    Ok(Code::MultiRaft(loaded.code, loaded.style))
 }
 
 /// Renders the stills of a part's initial state, given the name and query of its URL.
 pub async fn stills(name: &str, query: &str) -> Option<Stills> {
     match needed(name, query, None, false).await.ok()? {
-        Needed::Part((lesson, _, part), Code::Fleet(pages, _), _) => {
+        Needed::Part((lesson, _, part), Code::MultiRaft(pages, _), _) => {
             in_english(|| (pages.stills)(lesson, part))
         }
         Needed::Part((lesson, _, part), ..) => {
@@ -334,7 +334,7 @@ fn subjects(lesson: &Lesson) -> Vec<&'static str> {
     let mut all = Vec::new();
     for (index, part) in lesson.parts.iter().enumerate() {
         all.extend(protocol(lesson, index).map(|entry| entry.name));
-        all.extend(lesson.has_fleet(index).then_some("multi-raft-page"));
+        all.extend(lesson.has_multi_raft(index).then_some("multi-raft-page"));
         let has_plot = part.blocks.iter().any(|it| matches!(it, Block::Experiment(_)));
         all.extend((has_plot || part.shows_latency()).then_some("speed-page"));
     }
@@ -349,7 +349,10 @@ fn protocol(lesson: &Lesson, part: usize) -> Result<&'static ProtocolEntry, Stri
     };
     let scenario = parse(text)
         .map_err(|errors| errors.iter().map(Diagnostic::sentence).collect::<String>())?;
-    let name =
-        if scenario.is_fleet() { "raft" } else { scenario.protocols().pop().unwrap_or_default() };
+    let name = if scenario.is_multi_raft() {
+        "raft"
+    } else {
+        scenario.protocols().pop().unwrap_or_default()
+    };
     find_protocol(name).ok_or_else(|| no_protocol(name).unwrap_or_default())
 }

@@ -2,7 +2,7 @@
 
 use super::browser::lazy::{Lazy, Loaded};
 use super::player::page::Page;
-use super::{compare, experiments, find, fleet, practice, write};
+use super::{compare, experiments, find, multi_raft, practice, write};
 use quorarium_core::catalog::find_protocol;
 use quorarium_core::link::route::Route;
 use quorarium_engine::protocols::ProtocolEntry;
@@ -32,7 +32,7 @@ pub fn chunk(route: &Route) -> Option<Lazy<Draw>> {
         Route::Compare { .. } => compare::CODE,
         Route::Speed { .. } => page_of!(experiments::CODE),
         Route::Find { .. } => page_of!(find::CODE),
-        Route::Fleet { .. } => fleet::CODE,
+        Route::MultiRaft { .. } => multi_raft::CODE,
         Route::Practice { .. } => practice::CODE,
         Route::Write { .. } => page_of!(write::CODE),
         _ => return None,
@@ -42,7 +42,7 @@ pub fn chunk(route: &Route) -> Option<Lazy<Draw>> {
 /// The protocol whose code has to be there before such a page is drawn.
 pub fn protocol(route: &Route) -> Option<&'static ProtocolEntry> {
     match route {
-        Route::Fleet { .. } => find_protocol("raft"),
+        Route::MultiRaft { .. } => find_protocol("raft"),
         Route::Find { name, .. } => find::protocol(name),
         _ => None,
     }
@@ -61,7 +61,7 @@ pub fn draw(draw: Draw, page: &Page, route: &Route) -> Html {
         | Route::Write { name, query }
         | Route::Teach { name, query }
         | Route::Studio { name, query } => draw(page, name, query),
-        Route::Fleet { query } => draw(page, "", query),
+        Route::MultiRaft { query } => draw(page, "", query),
         _ => draw(page, "", ""),
     }
 }

@@ -246,7 +246,7 @@ pub fn help(route: &Route) -> Option<&'static str> {
         Route::Compare { .. } => "lab.html#comparing-protocols",
         Route::Speed { .. } => "experiments.html",
         Route::Find { .. } => "find.html",
-        Route::Fleet { .. } => "systems.html#multi-raft",
+        Route::MultiRaft { .. } => "systems.html#multi-raft",
         Route::Practice { .. } => "practice.html",
         Route::Write { .. } => "write.html",
         Route::Studio { .. } => "embedding.html#the-studio",

@@ -212,8 +212,8 @@ fn searches() {
     });
 }
 
-/// Notes when the squares of a fleet appear, and finds the memory of the program.
-const WATCH_FLEET: &str = "new MutationObserver((_, me) => {
+/// Notes when the squares of a Multi-Raft cluster appear, and finds the memory of the program.
+const WATCH_MULTI_RAFT: &str = "new MutationObserver((_, me) => {
         if (document.querySelector('canvas')) { window.leads_at = performance.now(); me.disconnect() }
     }).observe(document, { childList: true, subtree: true });
     for (const name of ['instantiate', 'instantiateStreaming']) {
@@ -226,13 +226,13 @@ const WATCH_FLEET: &str = "new MutationObserver((_, me) => {
     }";
 
 /// Ten thousand ranges: asleep, when a store dies and returns, and kept alive in the other ways.
-async fn fleet(page: &Page) -> WebDriverResult<()> {
+async fn multi_raft(page: &Page) -> WebDriverResult<()> {
     let number =
         async |script: &str| page.evaluate(&format!("return {script}")).await?.convert::<f64>();
     page.viewport(1440, 900).await?;
     page.cdp().send_raw("Performance.enable", json!({})).await?;
     page.cdp()
-        .send_raw("Page.addScriptToEvaluateOnNewDocument", json!({ "source": WATCH_FLEET }))
+        .send_raw("Page.addScriptToEvaluateOnNewDocument", json!({ "source": WATCH_MULTI_RAFT }))
         .await?;
     page.open("#/multi-raft?scenario=hot-range").await?;
     let without = number("memory.buffer.byteLength").await?;
@@ -262,7 +262,7 @@ async fn fleet(page: &Page) -> WebDriverResult<()> {
 #[test]
 fn figures() {
     let Some(browser) = Browser::open() else { return };
-    browser.run(fleet);
+    browser.run(multi_raft);
     browser.run(async |page| {
         page.viewport(1440, 900).await?;
         page.cdp().send_raw("Performance.enable", json!({})).await?;

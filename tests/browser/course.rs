@@ -19,7 +19,7 @@ use quorarium_core::lesson::reading::{Reading, Run};
 use quorarium_core::scenario::parse::parse_statement;
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::session::Session;
-use quorarium_core::session::running::fleet::FleetSession;
+use quorarium_core::session::running::multi_raft::MultiRaftSession;
 use quorarium_core::session::running::simulation::Simulation;
 use quorarium_core::session::showing::scene::Scene;
 use serde_json::json;
@@ -176,8 +176,8 @@ pub enum Learner {
 impl Learner {
     /// Plays a part beside a player that does the same natively: the answers are those that the player computes.
     pub async fn play(self, page: &Page, lesson: &Rc<Lesson>, part: usize) -> WebDriverResult<()> {
-        match lesson.has_fleet(part) {
-            true => self.play_on::<FleetSession>(page, lesson, part).await,
+        match lesson.has_multi_raft(part) {
+            true => self.play_on::<MultiRaftSession>(page, lesson, part).await,
             false => self.play_on::<Session>(page, lesson, part).await,
         }
     }
@@ -300,7 +300,7 @@ impl Learner {
         let lines = self.press_buttons(page, &reading.player, block, &solution, session).await?;
         follow(reading, session);
         for line in lines {
-            // The goals of a fleet are reached by their buttons alone.
+            // The goals of a Multi-Raft cluster are reached by their buttons alone.
             let Some(session) = (session as &mut dyn Any).downcast_mut::<Session>() else { break };
             if !reading.has_open_goal() || !self.does(page, line, reading, session).await? {
                 break;

@@ -80,7 +80,7 @@ fn the_early_picture_is_the_first_frame_of_the_program() {
         page.viewport(WINDOWS[0].0, WINDOWS[0].1).await?;
         let labs = entries().map(|lab| format!("#/lab/{}", lab.name));
         let labs = labs.chain(READY_LABS.iter().map(|lab| format!("#/lab/{}", lab.name)));
-        let lessons = course().into_iter().filter(|lesson| !lesson.has_fleet(0));
+        let lessons = course().into_iter().filter(|lesson| !lesson.has_multi_raft(0));
         let all: Vec<_> = labs.chain(lessons.map(|it| format!("#/learn/{}/1", it.id))).collect();
         for address in sample(2, all) {
             let [stage, _] = movement(&gate, page, &address).await?;

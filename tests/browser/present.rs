@@ -169,7 +169,7 @@ fn longest_questions() -> Vec<(String, usize)> {
     let mut all = Vec::new();
     for lesson in course() {
         let parts = lesson.parts.iter().enumerate();
-        for (part, page) in parts.filter(|(part, _)| !lesson.has_fleet(*part)) {
+        for (part, page) in parts.filter(|(part, _)| !lesson.has_multi_raft(*part)) {
             for block in &page.blocks {
                 if let Block::Predict(predict) = block {
                     let asked = plain(&predict.ask).len();

@@ -7,7 +7,7 @@ use quorarium_core::exercise::catalog::EXERCISE_LESSONS;
 use quorarium_core::experiment::EXPERIMENTS;
 use quorarium_core::presets;
 use quorarium_core::session::reporting::runner::end_of_scenario;
-use quorarium_core::session::running::fleet;
+use quorarium_core::session::running::multi_raft;
 use serde_json::Value;
 use thirtyfour::prelude::*;
 
@@ -167,7 +167,7 @@ fn each_kind_lists_its_own_content_and_options() {
     });
     let pages = [
         ("learn", None, vec![logs, timeline]),
-        ("multi-raft", Some(fleet::presets::PRESETS.len()), vec![time, view, timeline]),
+        ("multi-raft", Some(multi_raft::presets::PRESETS.len()), vec![time, view, timeline]),
         ("speed", Some(EXPERIMENTS.len()), vec![]),
         ("practice", Some(quorarium_core::practice::families().count()), vec![]),
         ("write", Some(EXERCISE_LESSONS.iter().map(|it| it.parts.len()).sum()), vec![]),

@@ -57,7 +57,7 @@ fn read_lab(text: &str, reached: &mut Reached) {
 /// Plays a lesson as its author does.
 fn read_lesson(path: &Path, reached: &mut Reached) {
     let lesson = Rc::new(compile::read(&fs::read_to_string(path).unwrap()).unwrap().lesson);
-    for part in (0..lesson.parts.len()).filter(|part| !lesson.has_fleet(*part)) {
+    for part in (0..lesson.parts.len()).filter(|part| !lesson.has_multi_raft(*part)) {
         let (mut player, mut session) = Player::enter(lesson.clone(), part).unwrap();
         while player.pending() != Pending::Nothing {
             read(&mut session, reached);

@@ -74,7 +74,7 @@ fn every_lecture_can_be_given_unprepared() {
 fn every_file_under_scenarios_has_a_name() {
     let files = files_below("content/scenarios", "scenario");
     let named = presets::all()
-        .chain(quorarium_core::session::running::fleet::presets::PRESETS)
+        .chain(quorarium_core::session::running::multi_raft::presets::PRESETS)
         .map(|preset| preset.text);
     let named: Vec<&str> = named.chain(COMPARISONS.iter().map(|named| named.text)).collect();
     for file in &files {

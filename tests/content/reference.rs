@@ -7,7 +7,7 @@ use quorarium_core::experiment::measurement::Measurement;
 use quorarium_core::reference::{address, entries, llms, markdown};
 use quorarium_core::scenario::condition::Operator;
 use quorarium_core::session::reporting::runner::run_scenario;
-use quorarium_core::session::running::fleet::FleetSession;
+use quorarium_core::session::running::multi_raft::MultiRaftSession;
 use quorarium_engine::sim::world::queries::GLOBALS;
 
 #[test]
@@ -16,7 +16,7 @@ fn every_example_runs_where_its_link_leads_and_has_its_statement() {
         for entry in entries {
             let text = &entry.example;
             let complaint = match address(text).split_once('?').unwrap().0 {
-                "#/multi-raft" => FleetSession::run(text, None).err().map(|it| it.message),
+                "#/multi-raft" => MultiRaftSession::run(text, None).err().map(|it| it.message),
                 "#/compare" => Comparison::open(text).err().map(|it| format!("{it:?}")),
                 "#/speed" => Experiment::open(text)
                     .and_then(|it| Measurement::whole(&it).map(drop))

@@ -16,8 +16,9 @@ fn table() -> String {
     let protocols = catalog::loaded().map(|it| {
         (it.profile().name, it.profile().title, catalog::own_rules(it), it.profile().stances)
     });
-    let fleet = ("fleet", "Multi-Raft", quorarium_engine::fleet::rules::RULES.to_vec(), &[][..]);
-    for (name, title, rules, choices) in protocols.chain([fleet]) {
+    let multi_raft =
+        ("fleet", "Multi-Raft", quorarium_engine::multi_raft::rules::RULES.to_vec(), &[][..]);
+    for (name, title, rules, choices) in protocols.chain([multi_raft]) {
         write!(
             text,
             "\n## {}\n\n| ID | Source | Rule | If it is off |\n|---|---|---|---|\n",

@@ -5,7 +5,7 @@ use quorarium_core::catalog::find_protocol;
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_core::session::reporting::runner::run_scenario;
 use quorarium_core::session::showing::scene::Scene;
-use quorarium_core::session::warnings::run_fleet;
+use quorarium_core::session::warnings::run_multi_raft;
 use quorarium_engine::sim::swarm::{self, ByHand, Failure, SwarmOptions};
 
 const PROTOCOLS: [&str; 3] = ["paxos", "multi-paxos", "raft"];
@@ -237,7 +237,8 @@ fn a_system_without_flexible_quorums_says_so() {
             run_scenario(&format!("cluster {system} 3\nset commit-quorum 2\n"), "sizes", false);
         assert!(outcome.complaint.contains("has no flexible quorums"), "{}", outcome.complaint);
     }
-    let error = run_fleet("cluster multi-raft\nset commit-quorum 2\n", None, None).0.err().unwrap();
+    let error =
+        run_multi_raft("cluster multi-raft\nset commit-quorum 2\n", None, None).0.err().unwrap();
     assert!(error.to_string().contains("has no flexible quorums"), "{error}");
 }
 

@@ -4,13 +4,14 @@ use quorarium_core::scenario::diagnostic::ErrorKind;
 use quorarium_core::scenario::parse::{parse, parse_statement};
 use quorarium_core::session::Session;
 use quorarium_core::session::reporting::runner::run_scenario;
-use quorarium_core::session::running::fleet::FleetSession;
+use quorarium_core::session::running::multi_raft::MultiRaftSession;
 use quorarium_core::session::running::simulation::Simulation;
 
 fn both() -> [Box<dyn Simulation>; 2] {
     let lab = Session::open(&parse("cluster raft 3").unwrap());
-    let fleet = FleetSession::open(&parse("cluster multi-raft stores=3 ranges=2").unwrap(), None);
-    [Box::new(lab.unwrap()), Box::new(fleet.unwrap())]
+    let multi_raft =
+        MultiRaftSession::open(&parse("cluster multi-raft stores=3 ranges=2").unwrap(), None);
+    [Box::new(lab.unwrap()), Box::new(multi_raft.unwrap())]
 }
 
 fn perform(simulation: &mut dyn Simulation, line: &str) -> Result<(), ErrorKind> {

@@ -98,11 +98,11 @@ fn no_still_needs_css_that_only_browsers_have() {
 #[test]
 #[ignore = "takes long: cargo xtask test --only slow"]
 fn a_png_has_its_headline_in_both_themes() {
-    let fleet = "tests/data/fleet/scenarios/fl01-first-elections.scenario";
+    let multi_raft = "tests/data/fleet/scenarios/fl01-first-elections.scenario";
     for (file, theme, paper, ink) in [
         (FIGURE_8, "light", WHITE, INK),
         (FIGURE_8, "dark", DARK_STAGE, DARK_INK),
-        (fleet, "auto", WHITE, INK),
+        (multi_raft, "auto", WHITE, INK),
     ] {
         let picture = png(&[file, "--theme", theme, "--width", "720"]);
         assert_eq!((picture.width(), background(&picture)), (720, paper), "{file}, {theme}");

@@ -490,9 +490,9 @@ impl Lesson {
     }
 
     /// True if a part runs on Multi-Raft.
-    pub fn has_fleet(&self, part: usize) -> bool {
+    pub fn has_multi_raft(&self, part: usize) -> bool {
         let set_up = self.set_up_of(part).and_then(|at| self.parts[at].blocks.first());
-        matches!(set_up, Some(Block::Scenario(text)) if parse(text).is_ok_and(|it| it.is_fleet()))
+        matches!(set_up, Some(Block::Scenario(text)) if parse(text).is_ok_and(|it| it.is_multi_raft()))
     }
 
     /// The part whose `cluster` line set up the cluster of a part.

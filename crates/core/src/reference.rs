@@ -62,11 +62,11 @@ pub fn entries() -> Vec<(&'static str, Vec<Entry>)> {
     GROUPS.into_iter().zip(statements).chain([("Conditions", conditions.collect())]).collect()
 }
 
-/// The address that opens a scenario, a comparison, an experiment or a fleet, from its `#` on.
+/// The address that opens a scenario, a comparison, an experiment or a Multi-Raft cluster, from its `#` on.
 pub fn address(text: &str) -> String {
     let scenario = parse(text).unwrap_or_default();
     let place = match scenario.protocols().last() {
-        _ if scenario.is_fleet() => "multi-raft".to_string(),
+        _ if scenario.is_multi_raft() => "multi-raft".to_string(),
         _ if scenario.comparison().is_some() => "compare".to_string(),
         _ if scenario.statements().any(|(_, it)| matches!(it, Statement::Experiment(..))) => {
             "speed".to_string()

@@ -48,7 +48,7 @@
 //! `curve` and `series` make a scenario an experiment. `docs/experiments.md` has these, and the globals `answered`, `latency` and
 //! `throughput`.
 //!
-//! `cluster multi-raft` is a fleet, with `split`, `merge`, `move`, `transfer r7 to s3`, `placer` and `in r7`: see
+//! `cluster multi-raft` is a Multi-Raft cluster, with `split`, `merge`, `move`, `transfer r7 to s3`, `placer` and `in r7`: see
 //! `docs/systems.md`. For its ranges, Raft's `given` also takes the `state` of a snapshot.
 //!
 //! Over connections a message arrives once: `duplicate`, and `set duplicate` other than 0%, are errors there. A message

@@ -5,8 +5,8 @@
 //! the overall architecture.
 #![forbid(unsafe_code)]
 
-pub mod fleet;
 pub mod machine;
+pub mod multi_raft;
 pub mod protocol;
 pub mod protocols;
 pub mod sim;

@@ -12,7 +12,7 @@ use quorarium_core::figure_stills::{self, WIDTHS};
 use quorarium_core::link::{Kind, Link, Query, figure};
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::scenario::word::unknown;
-use quorarium_core::session::warnings::run_fleet;
+use quorarium_core::session::warnings::run_multi_raft;
 
 /// Opens content by its address, such as `compare/lost-leader` or `find/raft?rule=raft.majority`.
 pub fn named(address: &str, block: &Block) -> Result<Moment, String> {
@@ -47,7 +47,7 @@ pub fn inline(text: &str, block: &Block) -> Option<Result<Moment, String>> {
 /// Rejects a line whose result would mislead. Drawing the text reports its other errors.
 fn check_meaning(kind: Kind, text: &str) -> Result<(), String> {
     let found = match kind {
-        Kind::MultiRaft => run_fleet(text, None, None).1,
+        Kind::MultiRaft => run_multi_raft(text, None, None).1,
         Kind::Comparison => Comparison::open(text).map(|it| it.warnings(text)).unwrap_or_default(),
         _ => Experiment::open(text).map(|it| it.warnings(text)).unwrap_or_default(),
     };

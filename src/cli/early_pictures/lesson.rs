@@ -7,11 +7,11 @@ use quorarium_core::lesson::passage::Kind;
 use quorarium_core::lesson::player::{PlayError, Player};
 use quorarium_core::lesson::reading::{Heading, Reading, Run};
 use quorarium_core::live::style_sheets;
-use quorarium_core::render::charts::fleet::{Moment, still};
+use quorarium_core::render::charts::multi_raft::{Moment, still};
 use quorarium_core::render::markup::stylesheet::{Theme, stylesheet};
 use quorarium_core::render::stills::still::COLUMN;
 use quorarium_core::session::Session;
-use quorarium_core::session::running::fleet::FleetSession;
+use quorarium_core::session::running::multi_raft::MultiRaftSession;
 use quorarium_core::static_pages::Still;
 use quorarium_core::text::escaped;
 use serde_json::{Value, json};
@@ -32,7 +32,7 @@ struct FirstStop {
 
 /// For each layout, the `Picture` that `early_picture.js` reads.
 pub fn json(lesson: Rc<Lesson>) -> Result<Value, String> {
-    let stop = if lesson.has_fleet(0) { of_fleet(&lesson) } else { of_cluster(&lesson) };
+    let stop = if lesson.has_multi_raft(0) { of_multi_raft(&lesson) } else { of_cluster(&lesson) };
     let FirstStop { reading, headline, mut class, stages: [wide, narrow] } =
         stop.map_err(|wrong| format!("{}: {}", lesson.id, wrong.error.message))?;
 
@@ -86,8 +86,8 @@ fn of_cluster(lesson: &Rc<Lesson>) -> Result<FirstStop, PlayError> {
 }
 
 /// A still of Multi-Raft has its own styles, which the page's security policy allows only in an image.
-fn of_fleet(lesson: &Rc<Lesson>) -> Result<FirstStop, PlayError> {
-    let (reading, session) = enter::<FleetSession>(lesson)?;
+fn of_multi_raft(lesson: &Rc<Lesson>) -> Result<FirstStop, PlayError> {
+    let (reading, session) = enter::<MultiRaftSession>(lesson)?;
     let moment =
         Moment { marked: reading.shown().range(), ..Moment::new(&session, session.time()) };
     let headline = moment.claim().0;

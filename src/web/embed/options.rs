@@ -283,7 +283,7 @@ pub(crate) fn content_of(address: &str) -> Option<(String, Query)> {
         _ if route.is_playable() => path,
         _ => return None,
     };
-    let has_scenarios = matches!(route, Route::Lab { .. } | Route::Fleet { .. });
+    let has_scenarios = matches!(route, Route::Lab { .. } | Route::MultiRaft { .. });
     let scenario = query.take_value("scenario", |it| has_scenarios.then(|| format!("/{it}")));
     Some((format!("{name}{}", scenario.unwrap_or_default()), query))
 }

@@ -7,7 +7,7 @@ mod turns;
 
 use super::deck;
 use super::figure::Figure;
-use super::fleet::PartOf;
+use super::multi_raft::PartOf;
 use super::narrative::Medium;
 use super::part::{LessonPart, RunState};
 use crate::web::action::UiAction;

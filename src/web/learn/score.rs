@@ -53,7 +53,7 @@ async fn restore(lesson: Rc<Lesson>, source: LessonSource, state: State) {
         let Ok(solution) = Solution::read(text) else { continue };
         match code(&lesson, solution.part).await {
             Ok(Code::Cluster(..)) => _ = count(text, Solution::grade::<Session>),
-            Ok(Code::Fleet(pages, _)) => _ = count(text, pages.grade),
+            Ok(Code::MultiRaft(pages, _)) => _ = count(text, pages.grade),
             // The solution may be valid even though its code failed to load, and reporting without it would erase it.
             Err(_) if solution.part < lesson.parts.len() => return,
             Err(_) => {}

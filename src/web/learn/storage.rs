@@ -1,6 +1,6 @@
 //! The reader's progress, and the part that they had open last and their work in each part, in the browser's storage.
 
-use super::fleet::PartOf;
+use super::multi_raft::PartOf;
 use crate::web::browser::files;
 use crate::web::player::page::{Keeper, Page};
 use crate::web::storage::saved::Entry;

@@ -15,7 +15,7 @@ use quorarium_core::link::lesson_source::along;
 use quorarium_core::link::ready::ReadyLab;
 use quorarium_core::practice::topics::TOPICS;
 use quorarium_core::presets::{LECTURE_CARDS, PRESETS, Preset};
-use quorarium_core::session::running::fleet;
+use quorarium_core::session::running::multi_raft;
 use quorarium_core::summaries::glossary;
 use quorarium_engine::translation::{in_english, msg};
 
@@ -204,7 +204,7 @@ pub fn all(downloads: Downloads) -> Vec<Document> {
     all.extend(TERMS.iter().map(|(name, definition)| {
         Document::new(Kind::Term, glossary::address(name), name, definition)
     }));
-    all.extend(PRESETS.iter().chain(fleet::presets::PRESETS).map(scenario));
+    all.extend(PRESETS.iter().chain(multi_raft::presets::PRESETS).map(scenario));
     all.extend(LECTURE_CARDS.iter().map(|it| {
         let address = format!("#/lab/{}?scenario={}", it.protocol, it.name);
         let lecture = Document::new(Kind::Lecture, address, it.title, it.about);

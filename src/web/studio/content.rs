@@ -11,7 +11,7 @@ use quorarium_core::link::Kind;
 use quorarium_core::practice::topics::TOPICS;
 use quorarium_core::presets::{self, Preset};
 use quorarium_core::session::Session;
-use quorarium_core::session::running::fleet;
+use quorarium_core::session::running::multi_raft;
 use quorarium_engine::translation::{lookup, msg, tr};
 
 const ADVERSARY: &str = "find/adversary";
@@ -76,7 +76,7 @@ pub fn items(section: &str) -> Vec<Item> {
             }
         }
         Kind::MultiRaft => {
-            fleet::presets::PRESETS.iter().for_each(|it| add("", named(it.name), title(it)))
+            multi_raft::presets::PRESETS.iter().for_each(|it| add("", named(it.name), title(it)))
         }
         Kind::Comparison => COMPARISONS.iter().for_each(|it| add("", named(it.name), it.asks().0)),
         Kind::Experiment => TITLES.iter().for_each(|(name, title)| add("", named(name), title)),

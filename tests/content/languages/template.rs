@@ -10,9 +10,9 @@ use quorarium_core::reference_pages::REFERENCE_PAGES;
 use quorarium_core::scenario::invitation::Invitation;
 use quorarium_core::scenario::parse::parse_statement;
 use quorarium_core::session::opening::open::open_scenario;
-use quorarium_core::session::running::fleet::presets as fleet_presets;
+use quorarium_core::session::running::multi_raft::presets as multi_raft_presets;
 use quorarium_core::session::showing::rule_titles::rule_title;
-use quorarium_engine::fleet::options::Options;
+use quorarium_engine::multi_raft::options::Options;
 use quorarium_engine::protocol::erased::AnyProtocol;
 use quorarium_engine::protocol::rule::{Rule, Switch};
 use quorarium_engine::sim::history::AnnotationKind;
@@ -30,7 +30,12 @@ const SECTIONS: [(&str, &[&str]); 15] = [
     ("find-page", &["web/find", "find", "render/charts/undecided"]),
     (
         "multi-raft-page",
-        &["web/fleet", "render/charts/fleet", "session/running/fleet", "crates/engine/src/fleet"],
+        &[
+            "web/multi_raft",
+            "render/charts/multi_raft",
+            "session/running/multi_raft",
+            "crates/engine/src/multi_raft",
+        ],
     ),
     ("practice-page", &["web/practice", "practice"]),
     ("write-page", &["web/write", "web/widgets/editor/javascript"]),
@@ -224,23 +229,23 @@ fn add_content(sections: &mut Sections) {
         sections.add(&format!("{}-captions", preset.protocol), captions(preset.text));
     }
     sections.add("titles", COMPARISONS.iter().flat_map(|it| <[&str; 2]>::from(it.asks())));
-    sections.add("titles", fleet_presets::PRESETS.iter().map(|it| it.title()));
+    sections.add("titles", multi_raft_presets::PRESETS.iter().map(|it| it.title()));
     sections.add("compare-page", COMPARISONS.iter().flat_map(|it| captions(it.text)));
     for path in
         files(Path::new("content/experiments")).iter().filter(|it| it.ends_with(".scenario"))
     {
         sections.add("speed-page", captions(&read(path)));
     }
-    let fleet = "multi-raft-page";
-    sections.add(fleet, fleet_presets::PRESETS.iter().flat_map(|it| captions(it.text)));
+    let multi_raft = "multi-raft-page";
+    sections.add(multi_raft, multi_raft_presets::PRESETS.iter().flat_map(|it| captions(it.text)));
     sections.add(
-        fleet,
-        quorarium_engine::fleet::rules::RULES.iter().filter_map(|it| rule_title(it.id)),
+        multi_raft,
+        quorarium_engine::multi_raft::rules::RULES.iter().filter_map(|it| rule_title(it.id)),
     );
-    sections.add(fleet, Options::all().map(|it| it.description));
+    sections.add(multi_raft, Options::all().map(|it| it.description));
     sections.add(
-        fleet,
-        quorarium_engine::fleet::rules::RULES
+        multi_raft,
+        quorarium_engine::multi_raft::rules::RULES
             .iter()
             .flat_map(|it| source(it.section).into_iter().chain([it.says])),
     );

@@ -8,7 +8,7 @@ use quorarium_core::lesson::reading::Heading;
 use quorarium_core::lesson::{Detail, Lesson};
 use quorarium_core::scenario::drawing::PictureKind;
 use quorarium_core::session::Session;
-use quorarium_core::session::running::fleet::FleetSession;
+use quorarium_core::session::running::multi_raft::MultiRaftSession;
 use quorarium_core::static_pages;
 use std::rc::Rc;
 
@@ -81,7 +81,7 @@ fn quorums_and_a_scenario_choose_another_picture_than_the_plain_one() {
 
 #[test]
 fn a_part_on_multi_raft_has_captions_and_marks_a_range() {
-    let mut reader = Reader::<FleetSession>::open(&lesson(LESSON), 5);
+    let mut reader = Reader::<MultiRaftSession>::open(&lesson(LESSON), 5);
     let Heading::Headline(block) = reader.reading.heading() else { panic!("no headline") };
     let headline = reader.reading.shown().headline_of(block).unwrap();
 

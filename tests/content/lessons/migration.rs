@@ -8,7 +8,7 @@ use quorarium_core::lesson::prose::plain;
 use quorarium_core::lesson::reading::Run;
 use quorarium_core::lesson::{Block, Lesson, Part};
 use quorarium_core::session::Session;
-use quorarium_core::session::running::fleet::FleetSession;
+use quorarium_core::session::running::multi_raft::MultiRaftSession;
 use std::rc::Rc;
 
 /// Two versions of a lesson.
@@ -147,8 +147,8 @@ fn continue_every_stop(release: &str, lists_skipped: bool) {
             |(index, part): &(usize, &Part)| part.blocks == rewrite.new.parts[*index].blocks;
         for (index, part) in parts.skip_while(is_same) {
             for question in questions(&part.blocks) {
-                losses.extend(match rewrite.old.has_fleet(index) {
-                    true => rewrite.losses::<FleetSession>(index, question),
+                losses.extend(match rewrite.old.has_multi_raft(index) {
+                    true => rewrite.losses::<MultiRaftSession>(index, question),
                     false => rewrite.losses::<Session>(index, question),
                 });
             }

@@ -14,7 +14,7 @@ use quorarium_core::render::layouts::description::Assembled;
 use quorarium_core::render::parts::target::Target;
 use quorarium_core::session::Session;
 use quorarium_core::session::pacing::watching;
-use quorarium_core::session::running::fleet::FleetSession;
+use quorarium_core::session::running::multi_raft::MultiRaftSession;
 use std::fs;
 use std::rc::Rc;
 
@@ -88,8 +88,8 @@ fn read_through<R: Run>(lesson: &Rc<Lesson>, part: usize) {
 fn read_all(lessons: impl IntoIterator<Item = Rc<Lesson>>) {
     for lesson in lessons {
         for part in played_parts(&lesson) {
-            match lesson.has_fleet(part) {
-                true => read_through::<FleetSession>(&lesson, part),
+            match lesson.has_multi_raft(part) {
+                true => read_through::<MultiRaftSession>(&lesson, part),
                 false => read_through::<Session>(&lesson, part),
             }
         }
@@ -201,8 +201,8 @@ fn a_slider_comes_before_the_summary_and_brings_the_cluster_back_after_a_plot() 
 fn a_released_link_opens_the_passage_with_its_block() {
     for lesson in built_in().filter(|lesson| lesson.overview().is_some()) {
         for part in 0..lesson.own_parts() {
-            let player = match lesson.has_fleet(part) {
-                true => Player::enter_on::<FleetSession>(lesson.clone(), part).unwrap().0,
+            let player = match lesson.has_multi_raft(part) {
+                true => Player::enter_on::<MultiRaftSession>(lesson.clone(), part).unwrap().0,
                 false => Player::enter(lesson.clone(), part).unwrap().0,
             };
             let reading = Reading::new(player);

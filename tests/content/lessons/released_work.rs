@@ -16,7 +16,7 @@ use quorarium_core::lesson::solution::Solution;
 use quorarium_core::lesson::{Block, Lesson, Predict};
 use quorarium_core::link::Query;
 use quorarium_core::session::Session;
-use quorarium_core::session::running::fleet::FleetSession;
+use quorarium_core::session::running::multi_raft::MultiRaftSession;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
 use std::io::Read;
@@ -89,8 +89,8 @@ fn work_of(lessons: &Lessons) -> Work {
     for lesson in lessons.values() {
         for part in (0..lesson.parts.len()).filter(|part| lesson.parts[*part].exercise().is_none())
         {
-            match lesson.has_fleet(part) {
-                true => work_through::<FleetSession>(lesson, part, &mut work),
+            match lesson.has_multi_raft(part) {
+                true => work_through::<MultiRaftSession>(lesson, part, &mut work),
                 false => work_through::<Session>(lesson, part, &mut work),
             }
         }
@@ -134,8 +134,8 @@ struct Opened {
 
 impl Opened {
     fn of(lesson: &Rc<Lesson>, saved: &LastPart) -> Opened {
-        match lesson.has_fleet(saved.part) {
-            true => Opened::on::<FleetSession>(lesson, saved),
+        match lesson.has_multi_raft(saved.part) {
+            true => Opened::on::<MultiRaftSession>(lesson, saved),
             false => Opened::on::<Session>(lesson, saved),
         }
     }

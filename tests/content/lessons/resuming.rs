@@ -58,7 +58,7 @@ fn a_part_resumes_at_each_of_its_stops() {
     let mut wrong = Vec::new();
     for (path, source) in sweep::sample(9, &COURSE.lessons) {
         let lesson = Rc::new(source.lesson.clone());
-        for part in (0..source.lines.len()).filter(|part| !lesson.has_fleet(*part)) {
+        for part in (0..source.lines.len()).filter(|part| !lesson.has_multi_raft(*part)) {
             let differences = play(lesson.clone(), part);
             wrong.extend(differences.iter().map(|it| format!("{path}, part {}: {it}", part + 1)));
         }

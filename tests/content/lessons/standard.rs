@@ -11,7 +11,7 @@ use quorarium_core::lesson::reading::{Reading, Run};
 use quorarium_core::lesson::{Block, Lesson};
 use quorarium_core::scenario::picture_parts::Part;
 use quorarium_core::session::Session;
-use quorarium_core::session::running::fleet::FleetSession;
+use quorarium_core::session::running::multi_raft::MultiRaftSession;
 use quorarium_core::session::running::simulation::Simulation;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -32,8 +32,8 @@ fn with_captions() -> impl Iterator<Item = &'static Lesson> {
 fn read(lesson: &Lesson, mut look: impl FnMut(&Reading, &dyn Simulation)) {
     let lesson = Rc::new(lesson.clone());
     for part in 0..lesson.own_parts() {
-        match lesson.has_fleet(part) {
-            true => read_part::<FleetSession>(&lesson, part, &mut look),
+        match lesson.has_multi_raft(part) {
+            true => read_part::<MultiRaftSession>(&lesson, part, &mut look),
             false => read_part::<Session>(&lesson, part, &mut look),
         }
     }
@@ -160,7 +160,7 @@ fn a_lesson_draws_the_logs_of_its_plain_pictures_in_one_way() {
 #[ignore = "takes long: cargo xtask test --only slow"]
 fn a_review_question_has_the_picture_that_most_of_its_lesson_has() {
     let is_plain = |lesson: &Lesson, part: usize| {
-        if lesson.has_fleet(part) {
+        if lesson.has_multi_raft(part) {
             return lesson.style(part).has_plain_picture;
         }
         let (player, session) = Player::enter(Rc::new(lesson.clone()), part).unwrap();

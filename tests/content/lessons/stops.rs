@@ -181,7 +181,7 @@ fn the_course_sets_its_headlines_and_buttons_and_follows_the_paper() {
     let mut wrong = Vec::new();
     for (path, source) in COURSE.all() {
         let lesson = Rc::new(source.lesson.clone());
-        for part in (0..source.lines.len()).filter(|part| !lesson.has_fleet(*part)) {
+        for part in (0..source.lines.len()).filter(|part| !lesson.has_multi_raft(*part)) {
             wrong.extend(
                 faults(&lesson, part).iter().map(|it| format!("{path}, part {}: {it}", part + 1)),
             );

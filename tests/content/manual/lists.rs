@@ -15,7 +15,7 @@ use quorarium_core::practice::Group;
 use quorarium_core::presets::LECTURE_CARDS;
 use quorarium_core::render::charts::diagram::DIAGRAMS;
 use quorarium_core::session::reporting::runner::run_scenario;
-use quorarium_engine::fleet::variables;
+use quorarium_engine::multi_raft::variables;
 use quorarium_engine::protocols::PROTOCOLS;
 
 const CLI: &str = "docs/cli.md";

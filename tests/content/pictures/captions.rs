@@ -146,7 +146,7 @@ fn visit_story(text: &str, mut look: impl FnMut(&str, Description, &Session)) {
 /// Calls `look` at each passage of the parts that have a single cluster.
 fn visit_lesson(lesson: &Lesson, mut look: impl FnMut(&Reader<Session>)) {
     let lesson = Rc::new(lesson.clone());
-    for part in (0..lesson.own_parts()).filter(|part| !lesson.has_fleet(*part)) {
+    for part in (0..lesson.own_parts()).filter(|part| !lesson.has_multi_raft(*part)) {
         let mut reader = Reader::<Session>::open(&lesson, part);
         look(&reader);
         while reader.go_on() {

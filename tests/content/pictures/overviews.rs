@@ -50,7 +50,7 @@ pub fn visit(ending: &str, mut look: impl FnMut(&str, Kind, &Player, &Session, u
         .filter(|(_, it)| it.lesson.overview().is_some() && it.lesson.id.ends_with(ending))
     {
         let lesson = Rc::new(source.lesson.clone());
-        for part in (0..lesson.own_parts()).filter(|part| !lesson.has_fleet(*part)) {
+        for part in (0..lesson.own_parts()).filter(|part| !lesson.has_multi_raft(*part)) {
             let (mut player, mut session) = Player::enter(lesson.clone(), part).unwrap();
             for (index, stop) in lesson.parts[part].numbered_stops().iter().enumerate() {
                 let from = session.position();

@@ -6,12 +6,12 @@ use crate::content::lessons::COURSE;
 use crate::content::lessons::reader::Reader;
 use quorarium_core::lesson::Block;
 use quorarium_core::lesson::player::perform;
-use quorarium_core::render::charts::fleet::{Moment, actions, few};
+use quorarium_core::render::charts::multi_raft::{Moment, actions, few};
 use quorarium_core::render::parts::target::Target;
 use quorarium_core::render::{Frame, Shape};
 use quorarium_core::scenario::parse::parse_statement;
-use quorarium_core::session::running::fleet::FleetSession;
-use quorarium_engine::fleet::descriptor::RangeId;
+use quorarium_core::session::running::multi_raft::MultiRaftSession;
+use quorarium_engine::multi_raft::descriptor::RangeId;
 use quorarium_engine::protocol::time::Micros;
 use std::rc::Rc;
 
@@ -30,12 +30,12 @@ const SPREAD: &str = "cluster multi-raft stores=4 ranges=1 replicas=3; picture p
     split r1 at h; run 1s; split r2 at p; run 1s; move r2 s1->s4; run 3s; move r3 s2->s4; run 3s; \
     transfer r1 to s1; transfer r3 to s4; run 2s";
 
-fn spread_and(statements: &str) -> FleetSession {
-    FleetSession::run(&format!("{SPREAD}; {statements}").replace("; ", "\n"), None).unwrap()
+fn spread_and(statements: &str) -> MultiRaftSession {
+    MultiRaftSession::run(&format!("{SPREAD}; {statements}").replace("; ", "\n"), None).unwrap()
 }
 
-fn present(session: &FleetSession) -> Moment<'_> {
-    Moment::new(session, session.fleet().now())
+fn present(session: &MultiRaftSession) -> Moment<'_> {
+    Moment::new(session, session.multi_raft().now())
 }
 
 fn draw(moment: &Moment) -> Vec<Shape> {
@@ -64,14 +64,14 @@ fn alternatives(moment: &Moment, key: &str) -> Vec<String> {
 }
 
 /// Calls `look` after every click through the parts of the course that have the plain picture of Multi-Raft.
-fn visit(mut look: impl FnMut(&str, &Reader<FleetSession>)) {
+fn visit(mut look: impl FnMut(&str, &Reader<MultiRaftSession>)) {
     for (_, source) in &COURSE.lessons {
         let lesson = Rc::new(source.lesson.clone());
-        for part in (0..lesson.own_parts()).filter(|part| lesson.has_fleet(*part)) {
+        for part in (0..lesson.own_parts()).filter(|part| lesson.has_multi_raft(*part)) {
             if !lesson.parts[part].blocks.iter().any(asks_for_plain) {
                 continue;
             }
-            let mut reader = Reader::<FleetSession>::open(&lesson, part);
+            let mut reader = Reader::<MultiRaftSession>::open(&lesson, part);
             let place = format!("{}/{}", lesson.id, part + 1);
             look(&place, &reader);
             while reader.go_on() {
@@ -85,7 +85,7 @@ fn asks_for_plain(block: &Block) -> bool {
     matches!(block, Block::Scenario(text) if text.contains("picture plain"))
 }
 
-fn at(reader: &Reader<FleetSession>, instant: Micros) -> Moment<'_> {
+fn at(reader: &Reader<MultiRaftSession>, instant: Micros) -> Moment<'_> {
     let mut moment = Moment::new(&reader.run, instant);
     moment.marked = reader.reading.shown().range();
     moment
@@ -94,7 +94,7 @@ fn at(reader: &Reader<FleetSession>, instant: Micros) -> Moment<'_> {
 #[test]
 fn a_crash_leaves_only_the_range_that_the_store_led_without_a_leader() {
     let mut session = spread_and("crash s3; request apple=1 as c1; request kiwi=1 as c2; run 1s");
-    let waiting = session.fleet().now();
+    let waiting = session.multi_raft().now();
     perform(&mut session, "run until leaderless = 0\nrun 2s").unwrap();
 
     // The picture of an earlier instant knows nothing of the later replies.
@@ -125,7 +125,7 @@ fn a_crash_leaves_only_the_range_that_the_store_led_without_a_leader() {
 fn a_larger_cluster_is_a_grid_unless_a_range_is_marked_and_then_the_rest_is_counted() {
     let text =
         "cluster multi-raft stores=6 ranges=26\npicture plain\nrun 5s\nsplit r16 at pn\nrun 1s";
-    let session = FleetSession::run(text, None).unwrap();
+    let session = MultiRaftSession::run(text, None).unwrap();
     let mut moment = present(&session);
     assert!(few::draw(&moment, LAPTOP).is_none());
 
@@ -149,7 +149,7 @@ fn every_frame_of_a_lesson_is_legible_and_has_about_thirty_controls_at_most() {
     const FRAMES_PER_MOVEMENT: u64 = 8;
     let (fonts, mut wrong, mut stops) = (Fonts::new(), Vec::new(), 0);
     visit(|place, reader| {
-        let end = reader.run.fleet().now().0;
+        let end = reader.run.multi_raft().now().0;
         let start = reader.reading.origin().map_or(end, |origin| origin.position);
         for frame in 0..=FRAMES_PER_MOVEMENT {
             let moment = at(reader, Micros(start + (end - start) * frame / FRAMES_PER_MOVEMENT));
@@ -185,7 +185,7 @@ fn every_invitation_has_its_tags_in_the_picture() {
     let mut choices = 0;
     visit(|place, reader| {
         let Some((invitation, statement)) = reader.reading.invitation(&reader.run) else { return };
-        let moment = at(reader, reader.run.fleet().now());
+        let moment = at(reader, reader.run.multi_raft().now());
         let (invited, targets) =
             (actions::invited(&moment, &invitation, &statement), actions::targets(&moment));
 
@@ -239,7 +239,7 @@ fn a_what_if_says_what_became_of_the_ranges() {
         ("crash s3; run 6s", "crash s4", "r2 and r3 have no quorum.", "unavailable = 2"),
     ] {
         let mut session = spread_and(faults);
-        let acted = session.fleet().now();
+        let acted = session.multi_raft().now();
         session.try_out(&parse_statement(action).unwrap()).unwrap();
 
         let (said, _) = present(&session).outcome(acted);
@@ -257,7 +257,7 @@ fn a_picture_that_multi_raft_cannot_have_is_an_error_that_names_its_line() {
         ("seed 1\nname c1=Ann", "needs a single cluster"),
     ] {
         let text = format!("cluster multi-raft stores=3 ranges=2\n{lines}");
-        let error = FleetSession::run(&text, None).err().expect(lines);
+        let error = MultiRaftSession::run(&text, None).err().expect(lines);
         assert!(error.line == 3 && error.message.contains(advice), "{lines}: {error}");
     }
 }

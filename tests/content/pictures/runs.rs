@@ -80,7 +80,7 @@ pub fn all() -> Vec<Source> {
     for (_, source) in &COURSE.lessons {
         let lesson = Rc::new(source.lesson.clone());
         let has_stage =
-            |it: &usize| !lesson.has_fleet(*it) && lesson.parts[*it].exercise().is_none();
+            |it: &usize| !lesson.has_multi_raft(*it) && lesson.parts[*it].exercise().is_none();
         for number in (0..lesson.own_parts()).filter(has_stage) {
             let (name, lesson) = (format!("lesson {}/{}", lesson.id, number + 1), lesson.clone());
             all.push((name, Box::new(move || part(&lesson, number))));

@@ -81,7 +81,7 @@ pub fn lessons(protocol: &str) -> Findings {
         }
 
         let lesson = Rc::new(compile::read(&source).unwrap().lesson);
-        for part in (0..lesson.parts.len()).filter(|part| !lesson.has_fleet(*part)) {
+        for part in (0..lesson.parts.len()).filter(|part| !lesson.has_multi_raft(*part)) {
             let (mut player, mut session) = Player::enter(lesson.clone(), part).unwrap();
             if session.protocol() != protocol {
                 continue;

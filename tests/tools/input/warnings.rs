@@ -7,7 +7,7 @@ use crate::support::sweep;
 use quorarium_core::presets::PRESETS;
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_core::session::reporting::runner::play;
-use quorarium_core::session::warnings::run_fleet;
+use quorarium_core::session::warnings::run_multi_raft;
 use quorarium_engine::protocol::value::Value;
 use std::collections::BTreeSet;
 use std::fs;
@@ -32,7 +32,7 @@ fn with_code(text: &str, name: &str) -> String {
 /// The messages about the lines that would mislead.
 fn misleading(text: &str) -> Vec<String> {
     let warnings = match text.lines().next().unwrap() {
-        line if line.contains("multi-raft") => run_fleet(text, None, None).1,
+        line if line.contains("multi-raft") => run_multi_raft(text, None, None).1,
         line if line.contains("custom") => play(&with_code(text, "raft"), None, None).warnings,
         _ => play(text, None, None).warnings,
     };

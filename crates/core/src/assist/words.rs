@@ -11,7 +11,7 @@ use crate::scenario::section;
 use crate::scenario::statement::MACHINE;
 use crate::scenario::vocabulary::{HEARD, Introduced};
 use crate::session::Session;
-use quorarium_engine::fleet;
+use quorarium_engine::multi_raft;
 use quorarium_engine::protocol::domain::Domain;
 use quorarium_engine::protocol::erased::AnyProtocol;
 use quorarium_engine::protocol::options::OptionSpec;
@@ -25,7 +25,7 @@ pub(super) struct Words<'a> {
     verbs: Vec<String>,
     /// The text's clusters before their first step. A comparison has several, and Multi-Raft has none.
     sessions: Vec<Session>,
-    is_fleet: bool,
+    is_multi_raft: bool,
     is_custom: bool,
     added_nodes: Vec<String>,
     /// The client of each `request` line.
@@ -58,7 +58,7 @@ impl<'a> Words<'a> {
             values,
             clients: lines.iter().filter(|it| it.0 == "request").map(|it| client(it.1)).collect(),
             sessions: clusters.iter().filter_map(session).collect(),
-            is_fleet: clusters.iter().any(|cluster| first_word(cluster).0 == MULTI_RAFT),
+            is_multi_raft: clusters.iter().any(|cluster| first_word(cluster).0 == MULTI_RAFT),
             is_custom: clusters.iter().any(|cluster| is_custom(&first_word(cluster).0)),
             added_nodes: Introduced::by(text).nodes,
             verbs: lines.into_iter().map(|(verb, _)| verb).collect(),
@@ -69,7 +69,7 @@ impl<'a> Words<'a> {
     pub fn allows(&self, group: &str) -> bool {
         let has = |verb: &str| self.verbs.iter().any(|it| it == verb);
         match group {
-            "Multi-Raft" => self.is_fleet,
+            "Multi-Raft" => self.is_multi_raft,
             "Your own code" => self.is_custom,
             "Administration" => !self.is_custom,
             "Comparisons" => !has("cluster"),
@@ -79,7 +79,8 @@ impl<'a> Words<'a> {
     }
 
     pub fn protocols(&self) -> impl Iterator<Item = &'static dyn AnyProtocol> {
-        let raft = find_protocol("raft").and_then(|it| it.protocol()).filter(|_| self.is_fleet);
+        let raft =
+            find_protocol("raft").and_then(|it| it.protocol()).filter(|_| self.is_multi_raft);
         self.sessions.iter().map(|session| session.world().protocol()).chain(raft)
     }
 
@@ -148,12 +149,14 @@ impl<'a> Words<'a> {
             options.extend(session.options().iter().map(|(it, _)| (*it, session.default_of(it))));
         }
         // Multi-Raft has defaults of its own, which are not in the options' table.
-        options.extend(fleet::options::Options::all().filter(|_| self.is_fleet).map(|it| (it, "")));
+        options.extend(
+            multi_raft::options::Options::all().filter(|_| self.is_multi_raft).map(|it| (it, "")),
+        );
         options
     }
 
     pub fn rules(&self, is_wanted: fn(&Rule) -> bool) -> Vec<Completion> {
-        let own = fleet::rules::RULES.iter().filter(|_| self.is_fleet);
+        let own = multi_raft::rules::RULES.iter().filter(|_| self.is_multi_raft);
         let rules = own.chain(self.protocols().flat_map(|protocol| protocol.profile().rules));
         let rule = |rule: &&Rule| Completion::new(rule.id, "", first_sentence(lookup(rule.says)));
         rules.filter(|rule| is_wanted(rule)).map(rule).collect()

@@ -7,11 +7,11 @@ use super::SERVICE_ABOUTS;
 use crate::custom;
 use quorarium_engine::protocol::about::{About, OptionTopic, RuleRow, Words, about_column};
 use quorarium_engine::protocols::ABOUTS;
-use quorarium_engine::{fleet, sim};
+use quorarium_engine::{multi_raft, sim};
 
 /// The descriptions that belong to no entry of the catalog.
 const OTHERS: &[(&str, About)] = &[
-    ("multi-raft", fleet::about::ABOUT),
+    ("multi-raft", multi_raft::about::ABOUT),
     (custom::ANY, custom::about::ABOUT),
     (custom::RAFT, custom::about::ABOUT_RAFT),
     ("the simulator", sim::about::ABOUT),
@@ -93,7 +93,7 @@ mod tests {
         }
 
         for row in rules().rows() {
-            let mut known = all.iter().copied().chain(fleet::rules::RULES);
+            let mut known = all.iter().copied().chain(multi_raft::rules::RULES);
             assert!(known.any(|it| it.id == row.rule && it.can_be_off()), "{}", row.rule);
         }
     }

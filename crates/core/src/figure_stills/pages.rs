@@ -11,10 +11,10 @@ use crate::find::undecided::Undecided;
 use crate::find::{self, Case};
 use crate::link::{Kind, Query};
 use crate::practice::{self, families, find_family};
-use crate::render::charts::fleet;
+use crate::render::charts::multi_raft;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::word::unknown;
-use crate::session::running::fleet::{FleetSession, presets::PRESETS};
+use crate::session::running::multi_raft::{MultiRaftSession, presets::PRESETS};
 use quorarium_engine::protocol::time::Micros;
 
 /// The number of steps that the adversary's run continues for, if no step is wanted. That is about ten proposals.
@@ -105,23 +105,23 @@ fn instant(wanted: &Wanted, end: Micros) -> Result<Micros, String> {
 }
 
 fn multi_raft(text: &str, query: &Query, wanted: &Wanted) -> Result<Drawn, String> {
-    let session = FleetSession::run(text, None).map_err(complaint)?;
+    let session = MultiRaftSession::run(text, None).map_err(complaint)?;
     if let Some(name) = query.get("range").map(|range| range.raw()) {
-        let range = quorarium_engine::fleet::descriptor::RangeId::parse(name);
+        let range = quorarium_engine::multi_raft::descriptor::RangeId::parse(name);
         let range = range.ok_or_else(|| {
             format!("\"{name}\" is not a range: ranges are named r1, r2 and so on")
         })?;
-        session.fleet().descriptor(range)?;
+        session.multi_raft().descriptor(range)?;
     }
-    let moment = fleet::Moment::new(&session, instant(wanted, session.fleet().now())?);
+    let moment = multi_raft::Moment::new(&session, instant(wanted, session.multi_raft().now())?);
     let (headline, why) = moment.claim();
     let title = text.lines().find_map(|line| line.strip_prefix("title "));
     Ok(Drawn {
         title: title.unwrap_or("Multi-Raft").to_string(),
         position: Some(moment.at.0),
-        pictures: wanted.draw(|width, style| fleet::still::picture(&moment, width, style)),
+        pictures: wanted.draw(|width, style| multi_raft::still::picture(&moment, width, style)),
         caption: format!("{headline} {why}"),
-        text: fleet::still::text(&moment),
+        text: multi_raft::still::text(&moment),
     })
 }
 

@@ -81,7 +81,7 @@ impl Lesson {
         let fits = |part: usize| {
             !self.parts[part].blocks.iter().any(needs_panel)
                 && self.divide(part, true).chunk_by(|_, next| !next.opens_stop).all(is_brief)
-                && !self.has_fleet(part)
+                && !self.has_multi_raft(part)
         };
         self.style(part).has_captions && (0..self.own_parts()).all(fits)
     }

@@ -33,7 +33,7 @@ use crate::scenario::parse::parse_statement;
 use crate::scenario::statement::Statement;
 use crate::session::Session;
 use crate::session::past::bookmark::BranchPoint;
-use crate::session::running::fleet::FleetSession;
+use crate::session::running::multi_raft::MultiRaftSession;
 use crate::session::running::simulation::Simulation;
 use crate::session::showing::reserved::Reserved;
 use script::{holds, said, set_up};
@@ -92,8 +92,8 @@ impl Player {
         ) -> (Player, Box<dyn Simulation>) {
             (player, Box::new(on))
         }
-        match lesson.has_fleet(part) {
-            true => Player::enter_on::<FleetSession>(lesson, part).map(boxed),
+        match lesson.has_multi_raft(part) {
+            true => Player::enter_on::<MultiRaftSession>(lesson, part).map(boxed),
             false => Player::enter(lesson, part).map(boxed),
         }
     }

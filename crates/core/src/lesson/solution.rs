@@ -134,9 +134,9 @@ impl Solution {
     #[cfg(not(target_arch = "wasm32"))]
     pub fn grade_any(&self, lesson: Rc<Lesson>) -> Grade {
         use crate::session::Session;
-        use crate::session::running::fleet::FleetSession;
-        match lesson.has_fleet(self.part) {
-            true => self.grade::<FleetSession>(lesson),
+        use crate::session::running::multi_raft::MultiRaftSession;
+        match lesson.has_multi_raft(self.part) {
+            true => self.grade::<MultiRaftSession>(lesson),
             false => self.grade::<Session>(lesson),
         }
     }

@@ -62,7 +62,7 @@ pub fn name(text: &str) -> Option<&str> {
 /// The path of the page that shows a scenario, unless that page is a lab.
 pub fn page_of(scenario: &Scenario) -> Option<&'static str> {
     match scenario {
-        it if it.is_fleet() => Some("multi-raft"),
+        it if it.is_multi_raft() => Some("multi-raft"),
         it if it.is_comparison() => Some("compare"),
         it if it.is_experiment() => Some("speed"),
         _ => None,

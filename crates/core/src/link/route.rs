@@ -58,7 +58,7 @@ pub enum Route {
         query: String,
     },
     /// Multi-Raft.
-    Fleet {
+    MultiRaft {
         /// The part after the `?`.
         query: String,
     },
@@ -112,7 +112,7 @@ impl Route {
         let parts: Vec<&str> = path.split('/').filter(|part| !part.is_empty()).collect();
         match parts[..] {
             [] if query.is_empty() => Route::Home,
-            ["multi-raft"] | ["lab", "multi-raft"] => Route::Fleet { query: query.to_string() },
+            ["multi-raft"] | ["lab", "multi-raft"] => Route::MultiRaft { query: query.to_string() },
             ["lab", name] if let Some(lab) = ReadyLab::named(name) => {
                 Route::Lab { protocol: lab.service.to_string(), query: format!("{name}=1&{query}") }
             }
@@ -172,7 +172,7 @@ impl Route {
             Route::Compare { .. }
                 | Route::Speed { .. }
                 | Route::Find { .. }
-                | Route::Fleet { .. }
+                | Route::MultiRaft { .. }
                 | Route::Practice { .. }
                 | Route::Write { .. }
         )

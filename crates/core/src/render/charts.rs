@@ -2,5 +2,5 @@
 
 pub mod client_history;
 pub mod diagram;
-pub mod fleet;
+pub mod multi_raft;
 pub mod undecided;

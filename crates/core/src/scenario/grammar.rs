@@ -28,7 +28,7 @@ pub(super) fn statement(tokens: &[Token]) -> Result<Statement, Diagnostic> {
     if let ([_, protocol, inner @ ..], true) = (tokens, first.is("in")) {
         return within(&protocol.word, statement(inner)?);
     }
-    // A fleet has a `transfer r7 to s3` beside the `transfer to A` of one group.
+    // A Multi-Raft cluster has a `transfer r7 to s3` beside the `transfer to A` of one group.
     let is_of_range = first.is("transfer") && tokens.get(2).is_some_and(|third| third.is("to"));
     let mut forms = forms().filter(|form| first.is(form.word()));
     let form = forms.nth(usize::from(is_of_range)).ok_or_else(|| unknown(first, &tokens[1..]))?;

@@ -101,11 +101,11 @@ pub fn parse(text: &str) -> Result<Scenario, Vec<Diagnostic>> {
 
 /// The error for a `picture`, `name`, `group` or `invite` in a scenario whose page has its own pictures.
 fn without_cluster(scenario: &Scenario) -> Option<Diagnostic> {
-    if !scenario.is_fleet() && !scenario.is_comparison() && !scenario.is_experiment() {
+    if !scenario.is_multi_raft() && !scenario.is_comparison() && !scenario.is_experiment() {
         return None;
     }
     scenario.statements().find_map(|(line, statement)| match statement {
-        Statement::Annotation(AnnotationKind::Picture, _) if scenario.is_fleet() => None,
+        Statement::Annotation(AnnotationKind::Picture, _) if scenario.is_multi_raft() => None,
         Statement::Annotation(kind, _) if kind.is_drawing() || *kind == AnnotationKind::Invite => {
             let word = kind.word();
             let message = format!("`{word}` needs a single cluster, such as `cluster raft 3`: remove this line from a comparison, an experiment or Multi-Raft");
@@ -228,7 +228,7 @@ fn as_spelled(number: u32, text: &str) -> Result<Vec<Line>, Diagnostic> {
 #[derive(Default)]
 struct Order {
     cluster: Option<u32>,
-    is_fleet: bool,
+    is_multi_raft: bool,
     comparison: Option<u32>,
     watch: Option<u32>,
     first_move: Option<u32>,
@@ -276,10 +276,10 @@ impl Order {
             known.get_or_insert(line);
             earlier
         };
-        self.is_fleet |=
+        self.is_multi_raft |=
             matches!(statement, Statement::Cluster(it) if it.protocol.text == MULTI_RAFT);
         match (statement, self.cluster, self.comparison) {
-            (Statement::In { .. }, ..) if self.is_fleet => None,
+            (Statement::In { .. }, ..) if self.is_multi_raft => None,
             (Statement::Cluster(_), _, Some(earlier)) => Some(format!(
                 "line {earlier} starts a comparison, so use `compare` instead of `cluster`"
             )),

@@ -102,8 +102,8 @@ worded! {
 }
 
 worded! {
-    /// The verbs that only a fleet has.
-    FleetVerb {
+    /// The verbs that only a Multi-Raft cluster has.
+    MultiRaftVerb {
         /// A range becomes two.
         Split = "split",
         /// A range takes its right neighbour in.
@@ -112,12 +112,12 @@ worded! {
         Transfer = "transfer",
         /// A replica goes to another store.
         Move = "move",
-        /// The placer looks for work, or not.
-        Placer = "placer",
+        /// The allocator looks for work, or not.
+        Allocator = "placer",
     }
 }
 
-/// What a `cluster` line calls a fleet.
+/// What a `cluster` line calls a Multi-Raft cluster.
 pub const MULTI_RAFT: &str = "multi-raft";
 
 /// What can be set for one link or one node.
@@ -173,7 +173,7 @@ impl fmt::Display for ClusterSpec {
         let members = match &self.members {
             Members::Size(size) => size.to_string(),
             Members::Names(names) => spaced(names),
-            Members::Fleet(rest) => rest.text.clone(),
+            Members::MultiRaft(rest) => rest.text.clone(),
             Members::Roles(roles) => roles
                 .iter()
                 .map(|(role, size)| format!("{role}={size}"))
@@ -221,8 +221,8 @@ pub enum Members {
     Names(Vec<Word>),
     /// So many of each role, as Basic Paxos has them; the protocol knows which roles there are.
     Roles(Vec<(Word, u8)>),
-    /// The stores and ranges of a fleet, which [`crate::session::running::fleet`] reads.
-    Fleet(Word),
+    /// The stores and ranges of a Multi-Raft cluster, which [`crate::session::running::multi_raft`] reads.
+    MultiRaft(Word),
     /// The nodes of each role, as a [`Members::Size`] or as [`Members::Names`]. At least one role has names.
     NamedRoles(Vec<(Word, Members)>),
 }
@@ -236,7 +236,7 @@ impl Members {
                 .map(|letter| char::from(letter).to_string())
                 .collect(),
             Members::Names(names) => names.iter().map(|name| name.text.clone()).collect(),
-            Members::Roles(_) | Members::NamedRoles(_) | Members::Fleet(_) => Vec::new(),
+            Members::Roles(_) | Members::NamedRoles(_) | Members::MultiRaft(_) => Vec::new(),
         }
     }
 }

@@ -4,8 +4,8 @@ use super::command::CommandText;
 use super::condition::Condition;
 use super::number::Rate;
 use super::phrase::{
-    CheckVerb, ClusterSpec, ColumnSpec, ExperimentVerb, FleetVerb, GivenValue, Joins, Link,
-    LocalOption, MULTI_RAFT, MessageVerb, NodeVerb, Selector, optional, spaced,
+    CheckVerb, ClusterSpec, ColumnSpec, ExperimentVerb, GivenValue, Joins, Link, LocalOption,
+    MULTI_RAFT, MessageVerb, MultiRaftVerb, NodeVerb, Selector, optional, spaced,
 };
 use super::recovery::DiskStatement;
 use super::section::{Section, SectionKind};
@@ -85,8 +85,8 @@ impl Scenario {
         names.iter().map(|name| name.text.as_str()).filter(|name| *name != MAP).collect()
     }
 
-    /// True if its cluster is a fleet.
-    pub fn is_fleet(&self) -> bool {
+    /// True if its cluster is a Multi-Raft cluster.
+    pub fn is_multi_raft(&self) -> bool {
         self.cluster().is_some_and(|(_, cluster)| cluster.protocol.text == MULTI_RAFT)
     }
 
@@ -155,7 +155,7 @@ pub enum Statement {
     Watch(CommandText),
     /// `answer step-down`: what a comparison reports as its result.
     Answer(super::phrase::Answer),
-    /// `in zab elect A with A B C`: a statement for the columns of one protocol in a comparison; in a fleet, `in r7 timeout s1` is for one range.
+    /// `in zab elect A with A B C`: a statement for the columns of one protocol in a comparison; in a Multi-Raft cluster, `in r7 timeout s1` is for one range.
     In {
         /// The protocol.
         protocol: Word,
@@ -164,8 +164,8 @@ pub enum Statement {
     },
     /// `vary disk 0ms..10ms by 1ms`: a verb, and the rest of its line, which [`crate::experiment`] reads.
     Experiment(ExperimentVerb, Word),
-    /// `split r7 at m`: a verb, and the rest of its line, which [`crate::session::running::fleet`] reads.
-    Fleet(FleetVerb, Word),
+    /// `split r7 at m`: a verb, and the rest of its line, which [`crate::session::running::multi_raft`] reads.
+    MultiRaft(MultiRaftVerb, Word),
     /// `kubernetes nodes=2`: its components, where not as many run as usual.
     Kubernetes(Vec<(Word, u8)>),
     /// `seed 7`
@@ -453,7 +453,7 @@ impl fmt::Display for Statement {
             Statement::Seed(seed) => write!(f, "seed {seed}"),
             Statement::Set { option, value } => write!(f, "set {option} {}", value.shown()),
             Statement::SetLocal(option, value) => write!(f, "set {option} {}", value.shown()),
-            Statement::Fleet(verb, rest) => write!(f, "{verb} {rest}"),
+            Statement::MultiRaft(verb, rest) => write!(f, "{verb} {rest}"),
             Statement::Experiment(verb, rest) => write!(f, "{verb} {rest}"),
             Statement::SetClock { node, rate } => write!(f, "set clock {node} {rate}"),
             Statement::Timers(mode) => write!(f, "timers {mode}"),

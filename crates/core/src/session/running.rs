@@ -6,7 +6,7 @@ pub(super) mod budget;
 pub mod capacity;
 pub(super) mod checks;
 pub mod explore;
-pub mod fleet;
+pub mod multi_raft;
 pub(super) mod perform;
 pub(super) mod rehearsal;
 pub(super) mod rejections;

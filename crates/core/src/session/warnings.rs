@@ -17,7 +17,7 @@ mod shape;
 mod values;
 
 use super::Session;
-use super::running::fleet::FleetSession;
+use super::running::multi_raft::MultiRaftSession;
 use super::running::rejections::Requests;
 use crate::scenario::condition::{Condition, Expr};
 use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
@@ -31,7 +31,7 @@ use crate::{catalog, custom};
 use dormant::Dormant;
 use inputs::Inputs;
 use overlaps::Overlaps;
-use quorarium_engine::fleet::descriptor::RangeId;
+use quorarium_engine::multi_raft::descriptor::RangeId;
 use quorarium_engine::protocol::profile::Profile;
 use quorarium_engine::sim::history::AnnotationKind;
 use serde::Serialize;
@@ -99,10 +99,12 @@ impl<'a> Linter<'a> {
             }
             Statement::Given { values, .. } => self.given(values),
             Statement::Change { field, value, .. } => self.lie(field, value),
-            Statement::Annotation(AnnotationKind::About, _) if self.is_fleet() => Some(warning(
-                "a Multi-Raft picture has no subject, so `about` has no effect here: remove it"
-                    .to_string(),
-            )),
+            Statement::Annotation(AnnotationKind::About, _) if self.is_multi_raft() => {
+                Some(warning(
+                    "a Multi-Raft picture has no subject, so `about` has no effect here: remove it"
+                        .to_string(),
+                ))
+            }
             _ => None,
         }
     }
@@ -128,7 +130,7 @@ impl<'a> Linter<'a> {
         [custom::RAFT, custom::ANY].contains(&self.system)
     }
 
-    fn is_fleet(&self) -> bool {
+    fn is_multi_raft(&self) -> bool {
         self.system == MULTI_RAFT
     }
 }
@@ -272,20 +274,21 @@ fn find_all<'c>(condition: &'c Condition, test: &dyn Fn(&str) -> bool) -> Option
     }
 }
 
-/// Like [`FleetSession::run_within`], and also returns the scenario's warnings.
-pub fn run_fleet(
+/// Like [`MultiRaftSession::run_within`], and also returns the scenario's warnings.
+pub fn run_multi_raft(
     text: &str,
     watched: Option<RangeId>,
     max_events: Option<u64>,
-) -> (Result<FleetSession, Diagnostic>, Vec<Diagnostic>) {
-    let (mut session, mut review) = match FleetSession::load(text, watched) {
+) -> (Result<MultiRaftSession, Diagnostic>, Vec<Diagnostic>) {
+    let (mut session, mut review) = match MultiRaftSession::load(text, watched) {
         Ok(session) => (session, Review::default()),
         Err(error) => return (Err(error), Vec::new()),
     };
-    let outcome = session
-        .run_script(max_events, &mut |line, it, fleet| review.observe_facts(line, it, fleet));
+    let outcome = session.run_script(max_events, &mut |line, it, multi_raft| {
+        review.observe_facts(line, it, multi_raft)
+    });
     let errors = Vec::from_iter(outcome.clone().err());
-    let warnings = review.warnings(text, session.fleet(), MULTI_RAFT, &errors);
+    let warnings = review.warnings(text, session.multi_raft(), MULTI_RAFT, &errors);
     (outcome.map(|()| session), warnings)
 }
 
@@ -300,10 +303,10 @@ pub(crate) fn before_running(
     Linter::new(facts, system, &inputs(Inputs::of(&scenario))).text(text, &scenario)
 }
 
-impl FleetSession {
+impl MultiRaftSession {
     /// The warnings about the text that this session has loaded, as far as they do not depend on its run.
     pub fn warnings(&self, text: &str) -> Vec<Diagnostic> {
-        before_running(text, self.fleet(), MULTI_RAFT, std::convert::identity)
+        before_running(text, self.multi_raft(), MULTI_RAFT, std::convert::identity)
     }
 }
 

@@ -12,7 +12,7 @@ use crate::link::View;
 use crate::live::current_styles;
 use crate::render::charts::client_history;
 use crate::render::charts::diagram::Diagram;
-use crate::render::charts::fleet::{self, Moment};
+use crate::render::charts::multi_raft::{self, Moment};
 use crate::render::layouts::description::Description;
 use crate::render::layouts::space_time::{self, Arrangement};
 use crate::render::layouts::stage;
@@ -26,7 +26,7 @@ use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::drawing::PictureKind;
 use crate::session::Session;
 use crate::session::past::client_history::ClientHistory;
-use crate::session::running::fleet::FleetSession;
+use crate::session::running::multi_raft::MultiRaftSession;
 use crate::session::running::simulation::Simulation;
 use crate::session::showing::scene::Scene;
 use crate::text::escaped;
@@ -188,10 +188,11 @@ fn caption(scene: &Scene, headline: Option<&str>, hides: &[Detail], is_plain: bo
     if caption.is_empty() { caption } else { format!("<figcaption>{caption}</figcaption>") }
 }
 
-impl Drawn for FleetSession {
+impl Drawn for MultiRaftSession {
     fn picture(&self, player: &Player) -> Picture {
-        let moment = Moment { marked: player.range(), ..Moment::new(self, self.fleet().now()) };
-        let draw = |width, style: &str| fleet::still::compact(&moment, width, style);
+        let moment =
+            Moment { marked: player.range(), ..Moment::new(self, self.multi_raft().now()) };
+        let draw = |width, style: &str| multi_raft::still::compact(&moment, width, style);
         Picture::stills(draw, moment.claim().0)
     }
 }

@@ -5,8 +5,8 @@ use super::File;
 use crate::lesson::Lesson;
 use crate::lesson::course::COURSE;
 use crate::lesson::player::{PlayError, Player};
-use crate::render::charts::fleet::still::Room;
-use crate::render::charts::fleet::{self, Moment};
+use crate::render::charts::multi_raft::still::Room;
+use crate::render::charts::multi_raft::{self, Moment};
 use crate::render::layouts::stage;
 use crate::render::markup::stylesheet::{Theme, stylesheet};
 use crate::render::parts::font::Font;
@@ -15,7 +15,7 @@ use crate::render::parts::viewpoint::{Seen, StageParams};
 use crate::render::stills::flow::{Flow, MARGIN, TextStyle};
 use crate::render::{Frame, Shape};
 use crate::session::Session;
-use crate::session::running::fleet::FleetSession;
+use crate::session::running::multi_raft::MultiRaftSession;
 use std::rc::Rc;
 
 /// The preview of the start page and of the list of lessons. index.html names it too.
@@ -61,10 +61,14 @@ fn draw(lesson: &Lesson, title: &str, subtitle: &str) -> Result<String, PlayErro
     flow.height += MARGIN;
     let height = SIZE.height as i32 - 2 * MARGIN - flow.height;
     let lesson = Rc::new(lesson.clone());
-    let class = if lesson.has_fleet(0) {
-        let (_, session) = Player::enter_on::<FleetSession>(lesson, 0)?;
+    let class = if lesson.has_multi_raft(0) {
+        let (_, session) = Player::enter_on::<MultiRaftSession>(lesson, 0)?;
         let (bottom, room) = (flow.height + height, Room { width: 280, height: 170 });
-        fleet::still::stores(&mut flow, &Moment::new(&session, session.fleet().now()), room);
+        multi_raft::still::stores(
+            &mut flow,
+            &Moment::new(&session, session.multi_raft().now()),
+            room,
+        );
         flow.height = bottom;
         "fleet"
     } else {
@@ -74,7 +78,7 @@ fn draw(lesson: &Lesson, title: &str, subtitle: &str) -> Result<String, PlayErro
         flow.picture("stage", 0, cluster(&Player::enter(lesson, part)?.1, frame), height);
         ""
     };
-    Ok(flow.finish(class, title, &stylesheet(Theme::Light), &[fleet::STYLE, STYLE].concat()))
+    Ok(flow.finish(class, title, &stylesheet(Theme::Light), &[multi_raft::STYLE, STYLE].concat()))
 }
 
 fn cluster(session: &Session, frame: Frame) -> Vec<Shape> {

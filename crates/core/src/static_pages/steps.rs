@@ -7,7 +7,7 @@ use crate::lesson::player::{PlayError, Player, ShownBlock};
 use crate::lesson::prose::{Inline, Prose};
 use crate::lesson::{Block, Detail, Lesson};
 use crate::session::Session;
-use crate::session::running::fleet::FleetSession;
+use crate::session::running::multi_raft::MultiRaftSession;
 use std::rc::Rc;
 
 /// The most stops that share a picture where the captions are single lines. With a picture for every sentence, the text would not read as prose.
@@ -25,8 +25,8 @@ pub struct Step {
 pub fn play(lesson: &Rc<Lesson>) -> Result<Vec<Vec<Step>>, PlayError> {
     let mut parts = Vec::new();
     while parts.len() < lesson.own_parts() {
-        match lesson.has_fleet(parts.len()) {
-            true => play_cluster::<FleetSession>(lesson, &mut parts)?,
+        match lesson.has_multi_raft(parts.len()) {
+            true => play_cluster::<MultiRaftSession>(lesson, &mut parts)?,
             false => play_cluster::<Session>(lesson, &mut parts)?,
         }
     }

@@ -121,7 +121,7 @@ pub(crate) fn origin(state: &LabState) -> Option<(&'static str, String)> {
     let lesson = state.sharing.from_lesson.as_ref();
     let from = lesson.map(|lesson| &lesson.address).or(state.sharing.from.as_ref())?;
     let name = match Route::parse(from) {
-        Route::Fleet { .. } => tr!("Back to Multi-Raft"),
+        Route::MultiRaft { .. } => tr!("Back to Multi-Raft"),
         Route::Compare { .. } => tr!("Back to the comparison"),
         Route::Speed { .. } => tr!("Back to the experiment"),
         Route::Find { .. } => tr!("Back to Find a bug"),

@@ -54,7 +54,7 @@ impl Attempt {
             for part in 0..lesson.own_parts() {
                 let name = format!("{}/{}", lesson.id, part + 1);
                 let goals = lesson.parts[part].goals();
-                if goals == 0 || lesson.has_fleet(part) || !name.contains(&wanted) {
+                if goals == 0 || lesson.has_multi_raft(part) || !name.contains(&wanted) {
                     continue;
                 }
 

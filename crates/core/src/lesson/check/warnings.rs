@@ -15,7 +15,7 @@ use crate::scenario::unquoted;
 use crate::session::Session;
 use crate::session::opening::setup;
 use crate::session::reporting::runner::play;
-use crate::session::running::fleet::FleetSession;
+use crate::session::running::multi_raft::MultiRaftSession;
 use crate::session::running::simulation::Simulation;
 use crate::session::warnings::inputs::Inputs;
 use crate::session::warnings::{Linter, Review, in_order};
@@ -78,9 +78,9 @@ impl Cluster {
         let scenario = parse(text).ok()?;
         let system;
         let mut start_warning = None;
-        let simulation: Box<dyn Simulation> = if scenario.is_fleet() {
+        let simulation: Box<dyn Simulation> = if scenario.is_multi_raft() {
             system = MULTI_RAFT;
-            Box::new(FleetSession::open(&scenario, None).ok()?)
+            Box::new(MultiRaftSession::open(&scenario, None).ok()?)
         } else {
             let session = Session::open(&scenario).ok()?;
             system = session.protocol();

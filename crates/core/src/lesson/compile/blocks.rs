@@ -20,7 +20,7 @@ use crate::scenario::statement::{Place, Statement};
 use crate::scenario::vocabulary::{Introduced, Vocabulary};
 use crate::scenario::word::did_you_mean;
 use crate::session::Session;
-use crate::session::running::fleet::FleetSession;
+use crate::session::running::multi_raft::MultiRaftSession;
 use crate::session::running::simulation::Simulation;
 use quorarium_engine::protocol::digest::Digest;
 use serde::Deserialize;
@@ -303,8 +303,8 @@ impl Reader<'_> {
                 return errors.into_iter().for_each(|it| self.complain(line + it.line, it.message));
             }
         };
-        let opened: Result<Box<dyn Simulation>, _> = match scenario.is_fleet() {
-            true => FleetSession::open(&scenario, None).map(|it| Box::new(it) as _),
+        let opened: Result<Box<dyn Simulation>, _> = match scenario.is_multi_raft() {
+            true => MultiRaftSession::open(&scenario, None).map(|it| Box::new(it) as _),
             false => Session::open(&scenario).map(|it| {
                 self.protocol = Some(it.protocol());
                 Box::new(it) as _
@@ -405,7 +405,7 @@ impl Reader<'_> {
     pub(super) fn rule(&mut self, id: &str, line: u32) {
         let rules: Vec<&str> = catalog::loaded()
             .flat_map(|protocol| protocol.profile().rules)
-            .chain(quorarium_engine::fleet::rules::RULES)
+            .chain(quorarium_engine::multi_raft::rules::RULES)
             .map(|rule| rule.id)
             .collect();
         if !rules.contains(&id) {

@@ -8,7 +8,7 @@ use crate::link::View;
 use crate::render::marks::emphasis::Emphasis;
 use crate::render::parts::target::Target;
 use crate::session::Session;
-use quorarium_engine::fleet::descriptor::RangeId;
+use quorarium_engine::multi_raft::descriptor::RangeId;
 
 impl Player {
     /// The targets in the current scene that the open question or goal is about.

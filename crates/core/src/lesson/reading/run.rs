@@ -2,7 +2,7 @@
 
 use crate::session::Session;
 use crate::session::opening::open::open_scenario;
-use crate::session::running::fleet::FleetSession;
+use crate::session::running::multi_raft::MultiRaftSession;
 use crate::session::running::simulation::Simulation;
 use quorarium_engine::protocol::time::Micros;
 
@@ -32,18 +32,18 @@ impl Run for Session {
     }
 }
 
-impl Run for FleetSession {
+impl Run for MultiRaftSession {
     const CAN_GO_BACK: bool = false;
 
     fn time(&self) -> Micros {
-        self.fleet().now()
+        self.multi_raft().now()
     }
 
     fn to_text(&self) -> String {
         self.to_scenario(self.time())
     }
 
-    fn from_text(text: &str) -> Option<FleetSession> {
-        FleetSession::run(text, None).ok()
+    fn from_text(text: &str) -> Option<MultiRaftSession> {
+        MultiRaftSession::run(text, None).ok()
     }
 }

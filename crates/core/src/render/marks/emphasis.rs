@@ -5,7 +5,7 @@ use crate::scenario::subject::{CountChoice, Counted, Subject};
 use crate::session::showing::consequences::Mark;
 use crate::session::showing::scene::Scene;
 use crate::session::showing::subject::last_index;
-use quorarium_engine::fleet::descriptor::RangeId;
+use quorarium_engine::multi_raft::descriptor::RangeId;
 use std::rc::Rc;
 
 /// An author's choice of count and extras. The default shows the automatic count and no extras.

@@ -12,7 +12,7 @@ use crate::scenario::word::{Word, check_name, node_name, protocol_name};
 pub(super) fn cluster(words: &mut TokenReader) -> Result<ClusterSpec, Diagnostic> {
     let protocol = protocol_name(words.word("a protocol")?);
     if protocol.text == MULTI_RAFT {
-        return Ok(ClusterSpec { protocol, members: Members::Fleet(words.rest()) });
+        return Ok(ClusterSpec { protocol, members: Members::MultiRaft(words.rest()) });
     }
     let first = words.peek().ok_or_else(|| words.wanted("a node count or a list of node names"))?;
     // The session reports an unknown protocol, whatever follows it.

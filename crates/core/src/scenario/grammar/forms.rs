@@ -3,7 +3,7 @@
 
 use super::*;
 use crate::scenario::drawing::{GROUP_USAGE, NAME_USAGE, PICTURE_USAGE};
-use crate::scenario::phrase::{ExperimentVerb, FleetVerb, MessageVerb};
+use crate::scenario::phrase::{ExperimentVerb, MessageVerb, MultiRaftVerb};
 
 type Reader = fn(&mut TokenReader) -> Result<Statement, Diagnostic>;
 
@@ -344,19 +344,19 @@ pub const ROWS: &[&[Row]] = &[
             "set latency 0.5ms\ntimeout A\nsettle\nvary disk 0ms..4ms by 1ms\nmeasure latency\nseries \"sequential fsyncs\"\nseries \"parallel fsyncs\" parallel-disk=on"),
     ],
     &[
-        form("split RANGE at KEY", |words| Ok(Statement::Fleet(FleetVerb::Split, words.rest())),
+        form("split RANGE at KEY", |words| Ok(Statement::MultiRaft(MultiRaftVerb::Split, words.rest())),
             "Splits a range in two. The new range holds the keys from `KEY` onward.",
             "cluster multi-raft stores=3 ranges=2\nrun 10s\nsplit r1 at g\nrun 1s\nexpect ranges = 3"),
-        form("merge RANGE", |words| Ok(Statement::Fleet(FleetVerb::Merge, words.rest())),
+        form("merge RANGE", |words| Ok(Statement::MultiRaft(MultiRaftVerb::Merge, words.rest())),
             "Merges a range with its right neighbor.",
             "cluster multi-raft stores=3 ranges=2\nrun 10s\nmerge r1\nrun 5s\nexpect ranges = 1"),
-        form("transfer RANGE to STORE", |words| Ok(Statement::Fleet(FleetVerb::Transfer, words.rest())),
+        form("transfer RANGE to STORE", |words| Ok(Statement::MultiRaft(MultiRaftVerb::Transfer, words.rest())),
             "Transfers leadership of a range to its replica on the given store.",
             "cluster multi-raft stores=3 ranges=2\nrun 10s\nadd s4\nmove r1 s1->s4\nrun 5s\ntransfer r1 to s4\nrun 1s\nexpect r1.leader = s4"),
-        form("move RANGE STORE->STORE", |words| Ok(Statement::Fleet(FleetVerb::Move, words.rest())),
+        form("move RANGE STORE->STORE", |words| Ok(Statement::MultiRaft(MultiRaftVerb::Move, words.rest())),
             "Moves a replica to another store. The new replica joins as a learner and then replaces the old one through joint consensus.",
             "cluster multi-raft stores=3 ranges=2\nrun 10s\nadd s4\nmove r1 s1->s4\nrun 5s\nexpect s4.replicas = 1"),
-        form("placer on or placer off", |words| Ok(Statement::Fleet(FleetVerb::Placer, words.rest())),
+        form("placer on or placer off", |words| Ok(Statement::MultiRaft(MultiRaftVerb::Allocator, words.rest())),
             "Turns the allocator on or off. When it is on, it automatically repairs and rebalances replicas, and splits and merges ranges.",
             "cluster multi-raft stores=3 ranges=2\nrun 10s\nplacer on\nrun 5s"),
     ],

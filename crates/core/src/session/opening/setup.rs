@@ -37,7 +37,7 @@ use std::fmt::Write;
 pub const AN_EXPERIMENT: &str = "this is an experiment: run it with `quorarium measure`, or open it on the Experiments page (#/speed)";
 
 /// The error of a line that needs many groups.
-pub const A_FLEET: &str = "this statement is for Multi-Raft scenarios (`cluster multi-raft`), which open on the Multi-Raft page (#/multi-raft)";
+pub const MULTI_RAFT: &str = "this statement is for Multi-Raft scenarios (`cluster multi-raft`), which open on the Multi-Raft page (#/multi-raft)";
 
 impl Session {
     /// Opens a session from the set-up lines of a scenario; its other lines are left to [`Session::perform`].
@@ -163,8 +163,8 @@ pub(in crate::session) fn entry(
     line: u32,
     name: &Word,
 ) -> Result<&'static ProtocolEntry, Diagnostic> {
-    if scenario.is_fleet() {
-        return Err(name.error(A_FLEET).on_line(line));
+    if scenario.is_multi_raft() {
+        return Err(name.error(MULTI_RAFT).on_line(line));
     }
     let Some(named) = find_protocol(&name.text) else {
         let names: Vec<&str> =

@@ -178,7 +178,9 @@ impl Session {
             Statement::Tell { to, from, kind, fields } => {
                 self.act(tell::action(self.world(), [to, from, kind], fields)?)
             }
-            Statement::Fleet(..) | Statement::In { .. } => Err(Diagnostic::invalid(setup::A_FLEET)),
+            Statement::MultiRaft(..) | Statement::In { .. } => {
+                Err(Diagnostic::invalid(setup::MULTI_RAFT))
+            }
             other => unreachable!("{other} is not an action"),
         }
     }

@@ -1,6 +1,6 @@
 //! The interface that a single cluster and Multi-Raft have in common.
 
-use super::fleet::FleetSession;
+use super::multi_raft::MultiRaftSession;
 use super::rejections::Requests;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
@@ -137,19 +137,19 @@ impl Simulation for Session {
 }
 
 /// Multi-Raft has only one branch, and counts its positions in microseconds.
-impl Simulation for FleetSession {
+impl Simulation for MultiRaftSession {
     fn open(scenario: &Scenario) -> Result<Self, Diagnostic> {
-        FleetSession::open(scenario, None)
+        MultiRaftSession::open(scenario, None)
     }
     fn perform_all(&mut self, lines: &[(u32, Statement)]) -> Result<(), Diagnostic> {
-        let end = self.fleet().counts().events + 5 * STEPS_MAX;
+        let end = self.multi_raft().counts().events + 5 * STEPS_MAX;
         lines.iter().try_for_each(|(line, it)| {
-            self.perform_within(it, end - self.fleet().counts().events)
+            self.perform_within(it, end - self.multi_raft().counts().events)
                 .map_err(|error| error.on_line(*line))
         })
     }
     fn facts(&self) -> &dyn Facts {
-        self.fleet()
+        self.multi_raft()
     }
     fn set_goals(&mut self, goals: Vec<Condition>) {
         self.set_goals(goals);
@@ -158,7 +158,7 @@ impl Simulation for FleetSession {
         self.goals_reached()
     }
     fn point(&self) -> BranchPoint {
-        let now = self.fleet().now();
+        let now = self.multi_raft().now();
         BranchPoint {
             branch: String::new(),
             at: HistoryPoint { step: now.0, actions: self.moves_until(now).count() as u64 },
@@ -166,7 +166,7 @@ impl Simulation for FleetSession {
     }
     fn return_to(&mut self, BranchPoint { at, .. }: &BranchPoint) -> Result<(), Diagnostic> {
         let earlier = self.scenario_within(Micros(at.step), at.actions as usize);
-        let later = std::mem::replace(self, FleetSession::run(&earlier, None)?);
+        let later = std::mem::replace(self, MultiRaftSession::run(&earlier, None)?);
         self.names = later.names;
         Ok(())
     }

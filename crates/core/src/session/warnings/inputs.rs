@@ -1,7 +1,7 @@
 //! What a scenario sends to its cluster. A command, a key or a client that is not among its inputs never appears in a run.
 
 use crate::scenario::command::CommandText;
-use crate::scenario::phrase::{FleetVerb, GivenValue};
+use crate::scenario::phrase::{GivenValue, MultiRaftVerb};
 use crate::scenario::section::Section;
 use crate::scenario::spelling::given::folded;
 use crate::scenario::statement::{RECIPE, Scenario, Statement};
@@ -109,7 +109,7 @@ impl Inputs {
                 self.has_other_commands |= is_load;
                 self.splits |= is_load || matches!(&*option.text, "split-size" | "value-size");
             }
-            Statement::Fleet(verb, _) => self.splits |= *verb == FleetVerb::Split,
+            Statement::MultiRaft(verb, _) => self.splits |= *verb == MultiRaftVerb::Split,
             Statement::Change { .. } => self.has_other_commands = true,
             Statement::Kubernetes(_) => self.makes_up_keys = true,
             _ => {}

@@ -10,7 +10,7 @@ use crate::scenario::vocabulary::{NEXT_LEADER, meant_variable};
 use crate::scenario::word::did_you_mean;
 use crate::session::resolving::divergence::DIVERGED;
 use crate::session::resolving::resolve::client_of;
-use quorarium_engine::fleet::descriptor::RangeId;
+use quorarium_engine::multi_raft::descriptor::RangeId;
 use quorarium_engine::protocol::domain::{Domain, Numbering};
 use quorarium_engine::protocol::value::Value;
 use quorarium_engine::protocol::variables::Contents;
@@ -206,7 +206,7 @@ impl Linter<'_> {
             _ if owner == Owner::Leader
                 || matches!((owner, name), (Owner::Global, LEADER | NEXT_LEADER)) =>
             {
-                if self.is_fleet() {
+                if self.is_multi_raft() {
                     return Err("each range has its own leader: write r1.leader".to_string());
                 }
                 if self.facts.domain(LEADER) == Some(Domain::Word(Vec::new())) {
@@ -252,7 +252,7 @@ impl Linter<'_> {
         // The load of Multi-Raft has clients of its own.
         if clients.contains(&client.to_ascii_lowercase())
             || self.inputs.has_other_clients
-            || (self.is_fleet() && self.inputs.has_other_commands)
+            || (self.is_multi_raft() && self.inputs.has_other_commands)
         {
             return Ok(());
         }

@@ -163,7 +163,7 @@ impl Linter<'_> {
         // A gap, an entry without a stated command, and a change of a range are not sent by any client.
         if is_sent(text)
             || matches!(text, "-" | "?")
-            || (self.is_fleet() && text.starts_with("range"))
+            || (self.is_multi_raft() && text.starts_with("range"))
         {
             return Ok(());
         }
@@ -201,7 +201,7 @@ impl Linter<'_> {
     }
 
     fn check_reply(&self, text: &str) -> Result<(), String> {
-        if text == "done" || (self.is_fleet() && text == "nothing") || self.is_written(text) {
+        if text == "done" || (self.is_multi_raft() && text == "nothing") || self.is_written(text) {
             return Ok(());
         }
         require(!is_success(text), || "the reply to a write is `done`".to_string())?;

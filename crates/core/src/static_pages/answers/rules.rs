@@ -3,7 +3,7 @@
 use super::Place;
 use crate::catalog;
 use crate::static_pages::manual::anchors;
-use quorarium_engine::fleet;
+use quorarium_engine::multi_raft;
 use quorarium_engine::protocol::rule::Rule;
 use std::collections::BTreeSet;
 
@@ -23,7 +23,7 @@ pub(super) fn all() -> Vec<Place> {
             ..Place::default()
         }));
     }
-    places.extend(fleet::rules::RULES.iter().map(|it| of_rule(it, "Multi-Raft")));
+    places.extend(multi_raft::rules::RULES.iter().map(|it| of_rule(it, "Multi-Raft")));
 
     // A rule that two services share has its anchor in the first one's table.
     let mut seen = BTreeSet::new();

@@ -4,7 +4,7 @@
 use crate::protocol::about::about_column;
 use crate::protocol::recovery::DURABILITY;
 use crate::translation::msg;
-use crate::{fleet, protocols};
+use crate::{multi_raft, protocols};
 
 /// The titles of the invariants that the core checks. They cannot be declared there, because the
 /// engine's own sentences name them, and the engine cannot see the core.
@@ -42,7 +42,8 @@ const OF_THE_CORE: &[(&str, &str)] = &[
 /// The name to show for an invariant.
 pub fn title(name: &str) -> &str {
     let of_protocols = about_column!(protocols::ABOUTS, invariant_titles).iter().map(|it| it.1);
-    let tables = of_protocols.chain([const { fleet::about::ABOUT.invariant_titles }, OF_THE_CORE]);
+    let tables =
+        of_protocols.chain([const { multi_raft::about::ABOUT.invariant_titles }, OF_THE_CORE]);
     tables.flatten().find(|(known, _)| *known == name).map_or(name, |(_, title)| *title)
 }
 

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::live::style_sheets;
-use crate::render::charts::fleet;
+use crate::render::charts::multi_raft;
 use crate::render::markup::stylesheet::{Theme, stylesheet};
 use crate::render::stills::still;
 
@@ -73,7 +73,8 @@ fn the_styles_of_pictures_stay_within_the_supported_subset() {
         "space-time-pictures.css",
         "timeline-pictures.css"
     );
-    let text = compact(&[&stylesheet(Theme::Auto), still::STYLE, fleet::STYLE, pages].concat());
+    let text =
+        compact(&[&stylesheet(Theme::Auto), still::STYLE, multi_raft::STYLE, pages].concat());
     assert_eq!(text.matches('@').count(), 1, "the dark colors are the only at-rule");
     for (prelude, ..) in rules(&text) {
         for selector in split(prelude, ',') {

@@ -1,6 +1,6 @@
 //! The nodes that a `cluster` line describes.
 
-use super::A_FLEET;
+use super::MULTI_RAFT;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::phrase::{ClusterSpec, Members};
 use crate::scenario::word::{Word, unknown};
@@ -11,7 +11,7 @@ use quorarium_engine::protocol::erased::AnyProtocol;
 pub(super) fn nodes(protocol: &dyn AnyProtocol, spec: &ClusterSpec) -> Result<Cluster, Diagnostic> {
     let profile = protocol.profile();
     let roles = match &spec.members {
-        Members::Fleet(rest) => return Err(rest.error(A_FLEET)),
+        Members::MultiRaft(rest) => return Err(rest.error(MULTI_RAFT)),
         Members::Size(size) => return Ok(protocol.cluster(*size)),
         Members::Names(_) => {
             let names = spec.members.names();

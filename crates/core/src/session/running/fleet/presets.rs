@@ -1,6 +1,0 @@
-//! The named scenarios of the fleet. They come with its code, and weigh on no lab.
-
-use crate::presets::Preset;
-
-/// The scenarios of Multi-Raft, in the recommended order.
-pub static PRESETS: &[Preset] = include!(concat!(env!("OUT_DIR"), "/lists/fleet_presets.rs"));
