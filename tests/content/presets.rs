@@ -116,7 +116,8 @@ fn no_built_in_value_is_named_after_a_color() {
         .map(|file| fs::read_to_string(file).unwrap())
         .filter(|text| UNLISTED.iter().all(|it| it.text != text))
         .collect();
-    texts.push(quorarium_engine::sim::explore::VALUES.map(|it| format!("propose {it}\n")).concat());
+    texts
+        .push(quorarium_engine::model_checker::VALUES.map(|it| format!("propose {it}\n")).concat());
     let has_values =
         |line: &&str| ["request ", "propose ", "given "].iter().any(|it| line.starts_with(it));
     for line in texts.iter().flat_map(|text| text.lines()).filter(has_values) {

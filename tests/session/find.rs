@@ -13,7 +13,7 @@ mod reductions;
 mod searches;
 mod stills;
 
-use quorarium_engine::sim::explore::{End, Limits, Search};
+use quorarium_engine::model_checker::{End, Limits, Search};
 
 /// Searches to the end.
 fn finish(search: &mut Search) -> End {

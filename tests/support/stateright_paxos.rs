@@ -2,6 +2,7 @@
 //! then read. Both drive the one [`Server`] below; the clients and their history are each checker's own. Neither tests
 //! linearizability, which would slow Stateright down. They check only that reads return the same value.
 
+use quorarium_engine::model_checker::{Bounds, End, Limits, Question, Search};
 use quorarium_engine::protocol::cluster::{Cluster, NodeId};
 use quorarium_engine::protocol::digest::Digest;
 use quorarium_engine::protocol::epoch::Epoch;
@@ -12,7 +13,6 @@ use quorarium_engine::protocol::profile::Profile;
 use quorarium_engine::protocol::theory::{Explorable, Theory};
 use quorarium_engine::protocol::{Given, Message, NodeStatus, Protocol, Stable};
 use quorarium_engine::protocols::register::node::NoTimer;
-use quorarium_engine::sim::explore::{Bounds, End, Limits, Question, Search};
 use quorarium_engine::sim::swarm::Failure;
 use quorarium_engine::sim::world::{Setup, World};
 use stateright::actor::register::{RegisterActor, RegisterMsg};

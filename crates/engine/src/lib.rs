@@ -6,6 +6,7 @@
 #![forbid(unsafe_code)]
 
 pub mod machine;
+pub mod model_checker;
 pub mod multi_raft;
 pub mod protocol;
 pub mod protocols;

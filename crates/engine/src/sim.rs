@@ -7,7 +7,6 @@ pub mod client;
 pub mod consequences;
 pub mod disk;
 pub mod event;
-pub mod explore;
 pub mod history;
 pub mod linearize;
 pub mod load;

@@ -21,8 +21,8 @@ use quorarium_core::link::{Link, Query};
 use quorarium_core::render::charts::undecided::picture;
 use quorarium_core::render::markup::stylesheet::{Theme, stylesheet};
 use quorarium_core::render::stills::still::WIDTH;
+use quorarium_engine::model_checker::VALUES;
 use quorarium_engine::sim::adversary::by_chance;
-use quorarium_engine::sim::explore::VALUES;
 use quorarium_engine::translation::tr;
 use yew::prelude::*;
 

@@ -16,10 +16,10 @@ use quorarium_core::find::still;
 use quorarium_core::link::Query;
 use quorarium_core::render::markup::stylesheet::{Theme, stylesheet};
 use quorarium_core::render::stills::still::WIDTH;
+use quorarium_engine::model_checker::Bounds;
 use quorarium_engine::protocol::erased::AnyProtocol;
 use quorarium_engine::protocol::value::grouped;
 use quorarium_engine::protocols::theory;
-use quorarium_engine::sim::explore::Bounds;
 use quorarium_engine::translation::tr;
 use yew::prelude::*;
 

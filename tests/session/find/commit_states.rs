@@ -3,9 +3,9 @@
 use super::finish;
 use crate::support::sweep;
 use quorarium_core::session::opening::open::open_scenario;
+use quorarium_engine::model_checker::{Bounds, End, Question, Search, Watch};
 use quorarium_engine::protocol::value::Value;
 use quorarium_engine::protocols::theory;
-use quorarium_engine::sim::explore::{Bounds, End, Question, Search, Watch};
 use quorarium_engine::sim::swarm::Failure;
 use quorarium_engine::sim::world::World;
 use std::cell::RefCell;

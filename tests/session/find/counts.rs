@@ -4,8 +4,8 @@ use super::finish;
 use quorarium_core::session::exporting::swarm_export;
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_core::session::reporting::runner::run_scenario;
+use quorarium_engine::model_checker::{Bounds, End, Limits, Question, Search, Threads};
 use quorarium_engine::protocols::theory;
-use quorarium_engine::sim::explore::{Bounds, End, Limits, Question, Search, Threads};
 use quorarium_engine::sim::swarm::Failure;
 use quorarium_engine::sim::world::World;
 

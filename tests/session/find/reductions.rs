@@ -11,10 +11,10 @@ use quorarium_core::find::reach::{
 use quorarium_core::find::search::CounterexampleSearch;
 use quorarium_core::scenario::parse::parse_statement;
 use quorarium_core::session::Session;
+use quorarium_engine::model_checker::{self, End, Limits, Question, Search};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::value::Value;
 use quorarium_engine::protocols::theory;
-use quorarium_engine::sim::explore::{self, End, Limits, Question, Search};
 use quorarium_engine::sim::swarm::Failure;
 
 /// The maximum length of a schedule. The plain searches mostly reach their limits on states before that.
@@ -115,7 +115,7 @@ impl Dice {
             5 | 6 => format!("{}.{change}", self.pick(&["any", "all", "majority", last_owner])),
             7 | 8 => format!("count({change}) {}", self.pick(&[">= 1", ">= 2", "= 2", "< 1"])),
             _ if later.global("chosen").is_some() => {
-                format!("chosen = {}", self.pick(&explore::VALUES[..2]))
+                format!("chosen = {}", self.pick(&model_checker::VALUES[..2]))
             }
             9 => format!("leader = {name}"),
             _ => format!(
@@ -160,7 +160,7 @@ fn plain(
         [bounds.timeouts, bounds.heartbeats, bounds.requests, bounds.crashes].map(Some);
     let question = Question {
         harms: asked.map(Failure::Invariant).collect(),
-        bounds: explore::Bounds {
+        bounds: model_checker::Bounds {
             timeouts,
             heartbeats,
             requests,

@@ -2,11 +2,11 @@
 
 use crate::catalog::find_protocol;
 use crate::find::reach::Bounds;
+use quorarium_engine::model_checker::VALUES;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::questions::{Proposals, Questions};
 use quorarium_engine::protocol::value::Value;
 use quorarium_engine::protocols::questions;
-use quorarium_engine::sim::explore::VALUES;
 use quorarium_engine::sim::world::World;
 
 /// Questions can name the entries at this many indexes, from the end of each log.

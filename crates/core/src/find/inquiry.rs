@@ -12,7 +12,7 @@ use super::reach::{Bounds, Ending, Query, Reach, Report};
 use super::search::LIMITS;
 use crate::scenario::condition::Condition;
 use crate::session::Session;
-use quorarium_engine::sim::explore::{Limits, Threads};
+use quorarium_engine::model_checker::{Limits, Threads};
 use serde::{Deserialize, Serialize};
 
 /// The work that random runs get, which is about 100,000 steps for a simple condition.

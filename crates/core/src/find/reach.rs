@@ -18,12 +18,12 @@ use crate::session::exporting::swarm_export::moves;
 use crate::session::opening::open::open_scenario;
 use crate::session::running::explore::Goals;
 use need::Needs;
+use quorarium_engine::model_checker::{
+    self, Aim, End, Footprint, Guided, Limits, Need, Question, Search, Watch,
+};
 use quorarium_engine::protocol::theory::Theory;
 use quorarium_engine::protocols::theory;
 use quorarium_engine::sim::action::Action;
-use quorarium_engine::sim::explore::{
-    self, Aim, End, Footprint, Guided, Limits, Need, Question, Search, Watch,
-};
 use quorarium_engine::sim::world::World;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
@@ -171,7 +171,7 @@ impl Report {
 
 /// True if the end of an fsync is a step of a search from this world.
 pub fn has_syncs(world: &World) -> bool {
-    explore::has_slow_disks(world)
+    model_checker::has_slow_disks(world)
         || world.cluster().nodes().any(|node| !world.host(node).disk.is_synced())
 }
 
@@ -224,7 +224,7 @@ impl Reach {
                 .iter()
                 .flat_map(|_| footprint::invariants(&world, &conditions))
                 .collect(),
-            bounds: explore::Bounds {
+            bounds: model_checker::Bounds {
                 timeouts: Some(bounds.timeouts),
                 heartbeats: Some(bounds.heartbeats),
                 requests: Some(bounds.requests),
@@ -249,7 +249,7 @@ impl Reach {
     }
 
     /// Lets the search use several threads.
-    pub fn use_threads(&mut self, threads: explore::Threads) {
+    pub fn use_threads(&mut self, threads: model_checker::Threads) {
         self.search.use_threads(threads);
     }
 

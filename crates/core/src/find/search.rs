@@ -5,13 +5,13 @@ use super::Case;
 use super::counterexample::failure_step;
 use crate::session::exporting::swarm_export;
 use crate::session::opening::open::open_scenario;
+use quorarium_engine::model_checker::{self, Bounds, End, Limits, Question, Search, VALUES};
 use quorarium_engine::protocol::command::Operation;
 use quorarium_engine::protocol::erased::AnyProtocol;
 use quorarium_engine::protocol::profile::Workload;
 use quorarium_engine::protocol::theory::Theory;
 use quorarium_engine::protocols::theory;
 use quorarium_engine::sim::action::Action;
-use quorarium_engine::sim::explore::{self, Bounds, End, Limits, Question, Search, VALUES};
 use quorarium_engine::sim::swarm::shrink::{Shrinker, ShrunkRun};
 use quorarium_engine::sim::swarm::{self, Failure, SwarmOptions};
 use quorarium_engine::sim::world::World;
@@ -298,7 +298,7 @@ impl CounterexampleSearch {
         let (best, theory) = (self.best.as_ref()?, theory(self.case.protocol.profile().name)?);
         let world = World::new(&best.setup).ok()?;
         let is_judged_late = matches!(self.case.failure, Failure::Guarantee(_));
-        (!is_judged_late && explore::can_take(&world, &best.acts))
+        (!is_judged_late && model_checker::can_take(&world, &best.acts))
             .then_some((world, &best.acts, theory))
     }
 
@@ -306,7 +306,7 @@ impl CounterexampleSearch {
     /// first timeouts, then requests, then heartbeats.
     fn narrow(&self, index: usize) -> Option<Stage> {
         let (world, acts, theory) =
-            self.searchable().filter(|(world, ..)| !explore::has_slow_disks(world))?;
+            self.searchable().filter(|(world, ..)| !model_checker::has_slow_disks(world))?;
         let all = Bounds::of(&world, acts);
         let quiet = Bounds { heartbeats: Some(0), ..all };
         let idle = |most| Bounds { timeouts: Some(most), requests: Some(0), ..quiet };
@@ -330,7 +330,7 @@ impl CounterexampleSearch {
         let question = Question {
             harms: vec![self.case.failure],
             bounds: Bounds { duplicates: Bounds::of(&world, acts).duplicates, ..Bounds::default() },
-            has_syncs: explore::has_slow_disks(&world),
+            has_syncs: model_checker::has_slow_disks(&world),
             ..Question::default()
         };
         let search = Search::new(&world, theory, &question);
@@ -377,8 +377,9 @@ impl CounterexampleSearch {
             next.perform(action, false).ok()?;
             worlds.push(next);
         }
-        let is_bound =
-            |world: &&World| explore::is_bound_to(world, self.case.failure, &theory, AVOIDING_MAX);
+        let is_bound = |world: &&World| {
+            model_checker::is_bound_to(world, self.case.failure, &theory, AVOIDING_MAX)
+        };
         worlds.iter().rev().take_while(is_bound).last().map(World::steps)
     }
 }
@@ -420,7 +421,7 @@ impl ExhaustiveSearch {
     /// Prepares a search for violations of the protocol's main invariants. Returns `None` if the protocol cannot be
     /// searched.
     pub fn new(protocol: &'static dyn AnyProtocol, bounds: Bounds) -> Option<ExhaustiveSearch> {
-        let world = World::new(&explore::usual(protocol)).ok()?;
+        let world = World::new(&model_checker::usual(protocol)).ok()?;
         let theory = theory(protocol.profile().name)?;
         let question = Question {
             harms: theory.theorems.iter().map(|it| Failure::Invariant(it)).collect(),

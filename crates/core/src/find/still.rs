@@ -10,7 +10,7 @@ use crate::render::Frame;
 use crate::render::charts::undecided;
 use crate::render::stills::flow::{BODY, Flow, MUTED, STRONG, TITLE};
 use crate::session::explaining::sources::source_name;
-use quorarium_engine::sim::explore::VALUES;
+use quorarium_engine::model_checker::VALUES;
 use quorarium_engine::translation::{lookup, tr};
 
 const STYLE: &str = style_sheets!("find-pictures.css");

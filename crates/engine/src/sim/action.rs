@@ -192,7 +192,7 @@ pub enum DiskAction {
 
 impl DiskAction {
     /// The node that it names, if any.
-    pub(super) fn node(self) -> Option<NodeId> {
+    pub(crate) fn node(self) -> Option<NodeId> {
         match self {
             DiskAction::ForceNewCluster(node)
             | DiskAction::Backup(node)
@@ -223,7 +223,7 @@ pub enum BackupAction {
 
 impl BackupAction {
     /// The node that it names, if any.
-    pub(super) fn node(&self) -> Option<NodeId> {
+    pub(crate) fn node(&self) -> Option<NodeId> {
         if let BackupAction::Save { node, .. } = self { Some(*node) } else { None }
     }
 }

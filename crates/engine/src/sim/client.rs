@@ -18,7 +18,7 @@ pub struct Clients {
     /// For each call that waits for matching replies, the replies so far with their senders.
     pub(super) collected: SharedMap<CallId, Vec<(Reply, NodeSet)>>,
     /// Each client's latest count of such replies, which stays after it has its result.
-    pub(super) counted: Vec<Replies>,
+    pub(crate) counted: Vec<Replies>,
 }
 
 /// One client.

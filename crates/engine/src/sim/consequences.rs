@@ -7,7 +7,7 @@ mod reads;
 use crate::protocol::command::{CallId, Origin};
 use crate::protocol::consequence::{Consequence, LostEntry};
 use crate::protocol::shared_map::SharedMap;
-pub(super) use reads::Reads;
+pub(crate) use reads::Reads;
 use std::rc::Rc;
 
 /// The maximum number of consequences that are kept. A long run without any user action drops the oldest.
@@ -38,7 +38,7 @@ pub struct Consequences {
     /// For each lost write, the step in which it was lost. A call that was retried maps to `None`, because another copy
     /// of it may still be committed.
     fates: SharedMap<CallId, Option<u64>>,
-    pub(super) reads: Reads,
+    pub(crate) reads: Reads,
     /// The first stale read that proved that the clients' history is not linearizable.
     pub(super) first_stale_read: Option<Noticed>,
 }
@@ -59,7 +59,7 @@ impl Consequences {
         self.first_stale_read.as_ref()
     }
 
-    pub(super) fn notice(&mut self, step: u64, what: Rc<Consequence>) {
+    pub(crate) fn notice(&mut self, step: u64, what: Rc<Consequence>) {
         let first_lost = |what: &Consequence| match what {
             Consequence::Overwritten(it) => it.entries.first().map(|entry| entry.origin),
             _ => None,

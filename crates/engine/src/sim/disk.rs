@@ -45,7 +45,7 @@ pub struct PendingSync {
 
 impl Disk {
     /// What it holds, what it is writing, and what it will write next.
-    pub(super) fn states(&self) -> [Option<&AnyStable>; 3] {
+    pub(crate) fn states(&self) -> [Option<&AnyStable>; 3] {
         [
             Some(&self.durable),
             self.syncing.as_ref().map(|it| &it.saved),

@@ -85,7 +85,7 @@ impl Observer {
     }
 
     /// A node applies a command without committing it, because it is replaying its log or is Byzantine.
-    pub(super) fn replay(&mut self, node: NodeId, command: &Command) {
+    pub(crate) fn replay(&mut self, node: NodeId, command: &Command) {
         self.delivered.entry(node).or_default().position += usize::from(!command.is_internal());
     }
 

@@ -4,12 +4,12 @@
 
 use super::hints::Hints;
 use crate::random::Random;
+use quorarium_engine::model_checker::{first_request, is_asked, request};
 use quorarium_engine::protocol::cluster::{ClientId, NodeId, NodeSet};
 use quorarium_engine::protocol::command::Operation;
 use quorarium_engine::protocol::timers::TimerKind;
 use quorarium_engine::protocol::transaction::ABORT;
 use quorarium_engine::sim::action::Action;
-use quorarium_engine::sim::explore::{first_request, is_asked, request};
 use quorarium_engine::sim::world::World;
 
 #[derive(Clone, Copy, PartialEq)]

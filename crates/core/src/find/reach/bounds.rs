@@ -1,9 +1,9 @@
 //! The bounds of a search: their defaults, their words and their form in an address.
 
 use super::{Bounds, has_syncs};
+use quorarium_engine::model_checker::VALUES;
 use quorarium_engine::protocol::profile::Workload;
 use quorarium_engine::protocol::value::Value;
-use quorarium_engine::sim::explore::VALUES;
 use quorarium_engine::sim::world::{Host, World};
 use quorarium_engine::translation::{lookup, tr};
 use quorarium_engine::wording::and_list;

@@ -6,7 +6,7 @@ use crate::scenario::evaluate::Quantifier;
 use crate::scenario::vocabulary::NEXT_LEADER;
 use crate::session::Session;
 use crate::session::resolving::divergence::DIVERGED;
-use quorarium_engine::sim::explore::Footprint;
+use quorarium_engine::model_checker::Footprint;
 use quorarium_engine::sim::swarm::Failure;
 use quorarium_engine::sim::world::World;
 

@@ -8,9 +8,9 @@ use crate::scenario::vocabulary::{NEXT_LEADER, has_own_words};
 use crate::session::Session;
 use crate::session::resolving::divergence::DIVERGED;
 use crate::session::running::explore::Goals;
+use quorarium_engine::model_checker::{Need, NodeTest};
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::value::Value;
-use quorarium_engine::sim::explore::{Need, NodeTest};
 use quorarium_engine::sim::world::World;
 use std::rc::Rc;
 

@@ -4,7 +4,7 @@
 //! `40d17_52r_60a-1` delivers message 17 after step 40 and randomizes the order after step 52.
 
 use super::{STEPS_MAX, Undecided};
-use quorarium_engine::sim::explore::VALUES;
+use quorarium_engine::model_checker::VALUES;
 use std::fmt;
 
 /// How the reader continued the run.

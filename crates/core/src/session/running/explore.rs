@@ -12,9 +12,9 @@ use crate::session::Session;
 use crate::session::exporting::swarm_export::moves;
 use crate::session::resolving::facts::{Observed, history_has};
 use crate::session::resolving::resolve::client_of;
+use quorarium_engine::model_checker::Watch;
 use quorarium_engine::protocol::rule::Rule;
 use quorarium_engine::sim::action::Action;
-use quorarium_engine::sim::explore::Watch;
 use quorarium_engine::sim::world::World;
 use std::rc::Rc;
 

@@ -2,9 +2,9 @@
 //! looks harmless, although it says nothing about the rule.
 
 use crate::catalog::about;
+use quorarium_engine::model_checker::has_slow_disks;
 use quorarium_engine::protocol::about::Need;
 use quorarium_engine::protocol::rule::Rule;
-use quorarium_engine::sim::explore::has_slow_disks;
 use quorarium_engine::sim::world::World;
 use quorarium_engine::translation::{lookup, tr};
 use quorarium_engine::wording::and_list;

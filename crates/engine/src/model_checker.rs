@@ -42,15 +42,15 @@ pub use moves::{first_request, is_asked, request};
 pub use need::{Need, NodeTest};
 pub use worlds::is_bound_to;
 
-use super::action::Action;
-use super::local::Local;
-use super::swarm::Failure;
-use super::world::{Setup, World};
 use crate::protocol::cluster::NodeId;
 use crate::protocol::erased::AnyProtocol;
 use crate::protocol::rule::Rule;
 use crate::protocol::theory::Theory;
 use crate::protocol::time::Micros;
+use crate::sim::action::Action;
+use crate::sim::local::Local;
+use crate::sim::swarm::Failure;
+use crate::sim::world::{Setup, World};
 use rows::Rows;
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -437,8 +437,11 @@ fn prepared(mut world: World, has_syncs: bool) -> (World, Vec<Action>) {
     for (is_needed, action) in [
         (!world.timers_manual(), Action::TimersManual(true)),
         (!world.network_manual(), Action::NetworkManual(true)),
-        (world.settings().is_on(&super::network::CLIENT_NETWORK), set("client-network", "off")),
-        (world.load().entry_cost > 0, set(super::load::ENTRY_COST.name, "0ms")),
+        (
+            world.settings().is_on(&crate::sim::network::CLIENT_NETWORK),
+            set("client-network", "off"),
+        ),
+        (world.load().entry_cost > 0, set(crate::sim::load::ENTRY_COST.name, "0ms")),
         (nodes.iter().any(|node| is_wrong(&world, *node)), set("disk", &sync.to_string())),
     ] {
         take(&mut world, is_needed, action);
