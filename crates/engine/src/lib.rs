@@ -5,12 +5,12 @@
 //! the overall architecture.
 #![forbid(unsafe_code)]
 
-pub mod machine;
 pub mod model_checker;
 pub mod multi_raft;
 pub mod protocol;
 pub mod protocols;
 pub mod sim;
+pub mod state_machine;
 pub mod translation;
 pub mod wording;
 

@@ -4,13 +4,13 @@ use super::oracle::{Oracle, Question, Verdict};
 use super::paxos::{always, at_its_step, epoch};
 use super::runs::faults_of;
 use super::texts::Text;
-use quorarium_engine::machine::key_value::WORD_KEY;
 use quorarium_engine::protocol::assertion::claims;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::epoch::Epoch;
 use quorarium_engine::protocol::inspect::NodeView;
 use quorarium_engine::protocol::value::Value;
 use quorarium_engine::sim::world::World;
+use quorarium_engine::state_machine::key_value::WORD_KEY;
 
 pub const ORACLE: Oracle = Oracle {
     protocols: &["quorum-register"],

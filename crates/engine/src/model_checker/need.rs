@@ -4,9 +4,9 @@ use super::graph::Graph;
 use super::parts::Parts;
 use super::table::Table;
 use super::tables::Tables;
-use crate::machine::key_value::KeyValue;
 use crate::protocol::cluster::NodeSet;
 use crate::sim::world::World;
+use crate::state_machine::key_value::KeyValue;
 use std::rc::Rc;
 
 /// Something that is true wherever a goal first becomes true.

@@ -1,7 +1,6 @@
 //! One node outside of a world. It takes steps as it would in a world whose disk writes finish instantly.
 
 use super::moves::{Move, request};
-use crate::machine::key_value::KeyValue;
 use crate::protocol::clock::{Clock, PendingTimer};
 use crate::protocol::cluster::NodeId;
 use crate::protocol::command::{Command, Operation};
@@ -10,6 +9,7 @@ use crate::protocol::outbox::{Effect, Proposal, Request, WriteId};
 use crate::protocol::snapshot::SavedState;
 use crate::protocol::time::Micros;
 use crate::sim::world::World;
+use crate::state_machine::key_value::KeyValue;
 use std::collections::VecDeque;
 
 /// A node with its disk and its timers.

@@ -19,7 +19,7 @@
 //! | commander, Phase 2 (PMS §2.2) | [`replication`], and the acceptor's half in [`acceptor`] |
 //! | leader: active, proposals, pmax | `Role` in [`node`], [`election`] |
 //! | replica: decisions, slot_in, slot_out (PMMC) | `decided`, `nextSlot` and `executed`; [`learning`] |
-//! | state machine, client table | [`crate::machine::key_value`] |
+//! | state machine, client table | [`crate::state_machine::key_value`] |
 //! | PMS §2.2 (P1, P2b, P2c), PMMC's invariants | [`invariants::INVARIANTS`] |
 //!
 //! The choices where papers differ, each stated where it is made:

@@ -6,9 +6,9 @@
 //! an older view than it has seen before. Both are checked on the clients' record and the committed sequence.
 
 use super::linearize::CallRecord;
-use crate::machine::key_value::{KeyValue, written_key};
 use crate::protocol::cluster::ClientId;
 use crate::protocol::command::{CallId, Command, Operation, Reply};
+use crate::state_machine::key_value::{KeyValue, written_key};
 use litemap::LiteMap;
 
 /// Writes look like writes to a single copy.

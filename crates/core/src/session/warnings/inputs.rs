@@ -5,10 +5,10 @@ use crate::scenario::phrase::{GivenValue, MultiRaftVerb};
 use crate::scenario::section::Section;
 use crate::scenario::spelling::given::folded;
 use crate::scenario::statement::{RECIPE, Scenario, Statement};
-use quorarium_engine::machine::key_value::WORD_KEY;
 use quorarium_engine::model_checker::VALUES;
 use quorarium_engine::protocol::command::Operation;
 use quorarium_engine::protocol::given::timestamp_key;
+use quorarium_engine::state_machine::key_value::WORD_KEY;
 use std::collections::BTreeSet;
 
 /// The inputs of all lines of a scenario, wherever they are.

@@ -3,12 +3,12 @@
 use super::message::{RegisterMessage, Timestamp, Version, timestamp};
 use super::node::{QuorumRegister, RESEND_AFTER, ResendTimer};
 use super::rules::*;
-use crate::machine::key_value::written_key;
 use crate::protocol::Message;
 use crate::protocol::cluster::{ClientId, Cluster, NodeId, NodeSet};
 use crate::protocol::command::{CallId, Command, Operation, Reply};
 use crate::protocol::fact::{Quoted, facts};
 use crate::protocol::outbox::{Outbox, Request};
+use crate::state_machine::key_value::written_key;
 use crate::translation::{lookup, msg};
 
 /// A read or a write in progress.

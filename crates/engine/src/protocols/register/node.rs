@@ -4,7 +4,6 @@ use super::headlines::HEADLINES;
 use super::invariants::{self, Ghost};
 use super::message::{Stamp, Write};
 use super::rules::*;
-use crate::machine::key_value::written_key;
 use crate::protocol::about::About;
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::command::{Command, Origin};
@@ -17,6 +16,7 @@ use crate::protocol::profile::Profile;
 use crate::protocol::questions::Questions;
 use crate::protocol::theorems::Theorems;
 use crate::protocol::{NodeStatus, Protocol, Timer};
+use crate::state_machine::key_value::written_key;
 use crate::translation::msg;
 use litemap::LiteMap;
 

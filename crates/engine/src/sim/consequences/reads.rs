@@ -3,13 +3,13 @@
 //! A read is stale if a newer value was acknowledged before the read began, and every write of the returned value had
 //! completed before that newer value was first written. No linearizable history contains such a read.
 
-use crate::machine::key_value::WORD_KEY;
 use crate::protocol::cluster::ClientId;
 use crate::protocol::command::{CallId, Operation, Reply};
 use crate::protocol::consequence::StaleRead;
 use crate::protocol::given::{GivenWrite, Progress};
 use crate::protocol::shared_map::SharedMap;
 use crate::sim::linearize::CallRecord;
+use crate::state_machine::key_value::WORD_KEY;
 use std::rc::Rc;
 
 /// The instant of step 0. The instants up to it order the given writes by their [`Progress`].

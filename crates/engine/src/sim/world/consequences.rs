@@ -1,12 +1,12 @@
 //! Keeps the observer's record of consequences up to date, and decides when a consequence holds the headline.
 
 use super::*;
-use crate::machine::key_value::written_key;
 use crate::protocol::consequence::{Consequence, LostEntry, Overwrite};
 use crate::protocol::headline::HeadlineFacts;
 use crate::protocol::recovery::DURABILITY;
 use crate::sim::consequences::{Consequences, Noticed};
 use crate::sim::linearize::CallRecord;
+use crate::state_machine::key_value::written_key;
 
 impl World {
     /// What the observer has noticed so far.

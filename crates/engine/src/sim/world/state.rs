@@ -2,7 +2,6 @@
 //! and the numbers of steps and messages.
 
 use super::World;
-use crate::machine::key_value::KeyValue;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::digest::Digest;
 use crate::protocol::erased::{AnyGhost, AnyNode, AnyStable};
@@ -10,6 +9,7 @@ use crate::protocol::outbox::Environment;
 use crate::protocol::theory::Theory;
 use crate::sim::disk::Disk;
 use crate::sim::network::{Body, Endpoint, Packet};
+use crate::state_machine::key_value::KeyValue;
 use std::hash::{Hash, Hasher};
 
 /// The digest of a message without its number.

@@ -1,8 +1,8 @@
 //! Says why no order explains a reply, in a simulated history and in a typed one alike.
 
 use super::ClientHistory;
-use quorarium_engine::machine::key_value::written_key;
 use quorarium_engine::protocol::sort::sort_by_number;
+use quorarium_engine::state_machine::key_value::written_key;
 use quorarium_engine::translation::tr;
 use quorarium_engine::wording::and_list;
 
