@@ -34,10 +34,7 @@ pub fn is_disturbed(state: &LabState) -> bool {
 
 /// The caption below the picture. It stays the same until the reader intervenes, and then follows the election.
 #[cfg(any(test, target_arch = "wasm32"))]
-pub(super) fn narration(
-    scene: &quorarium_core::session::showing::scene::Scene,
-    is_disturbed: bool,
-) -> String {
+pub(super) fn narration(scene: &quorarium_core::scene::Scene, is_disturbed: bool) -> String {
     use quorarium_engine::protocol::inspect::Glyph;
     use quorarium_engine::translation::tr;
 

@@ -18,10 +18,10 @@ use quorarium_core::lesson::prose::plain;
 use quorarium_core::lesson::reading::{Reading, Run};
 use quorarium_core::scenario::parse::parse_statement;
 use quorarium_core::scenario::statement::Statement;
+use quorarium_core::scene::Scene;
 use quorarium_core::session::Session;
 use quorarium_core::session::running::multi_raft::MultiRaftSession;
 use quorarium_core::session::running::simulation::Simulation;
-use quorarium_core::session::showing::scene::Scene;
 use serde_json::json;
 use thirtyfour::prelude::*;
 

@@ -2,9 +2,9 @@
 
 use quorarium_core::catalog;
 use quorarium_core::presets::{LECTURES, PRESETS};
+use quorarium_core::scene::consequences::rules_off_label;
 use quorarium_core::session::explaining::sources::source_name;
 use quorarium_core::session::opening::open::open_scenario;
-use quorarium_core::session::showing::consequences::rules_off_label;
 use quorarium_engine::protocol::fact::fill;
 use quorarium_engine::protocol::invariant::title;
 use quorarium_engine::protocol::value::Value;

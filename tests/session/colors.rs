@@ -1,8 +1,8 @@
 //! The colors of terms, epochs and ballots: rivals differ, and a color never changes.
 
 use crate::support::scenarios::open;
+use quorarium_core::scene::Scene;
 use quorarium_core::session::Session;
-use quorarium_core::session::showing::scene::Scene;
 use quorarium_engine::protocol::epoch::Epoch;
 use std::collections::{BTreeMap, BTreeSet};
 

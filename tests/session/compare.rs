@@ -126,7 +126,7 @@ fn the_leaders_are_the_same_by_the_same_moves_in_every_column() {
             let step = run.step_at(Micros::from_millis(at));
             run.session.seek(step);
             let scene = run.session.scene();
-            let leads = |node: &&quorarium_core::session::showing::scene::NodeScene| {
+            let leads = |node: &&quorarium_core::scene::NodeScene| {
                 node.view.as_ref().is_some_and(|view| view.leads)
             };
             let leading: Vec<&str> =

@@ -32,6 +32,7 @@ pub mod reference;
 pub mod reference_pages;
 pub mod render;
 pub mod scenario;
+pub mod scene;
 pub mod services;
 pub mod session;
 pub mod start_cluster;

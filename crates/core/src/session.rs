@@ -9,12 +9,11 @@ pub mod past;
 pub mod reporting;
 pub mod resolving;
 pub mod running;
-pub mod showing;
 pub mod warnings;
 
+use crate::scene::{self, BranchSummary, Scene, space_time, window};
 use explaining::why;
 use past::{command_outcome, cost};
-use showing::{scene, space_time};
 
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
@@ -23,6 +22,7 @@ use crate::scenario::evaluate::Facts;
 use crate::scenario::phrase::LocalOption;
 use crate::scenario::section::{self, Section};
 use crate::scenario::statement::Statement;
+use crate::scene::space_time::SpaceTime;
 use explaining::why::{About, Quorum, Why};
 use exporting::export;
 use exporting::export::Written;
@@ -52,9 +52,6 @@ use resolving::resolve;
 use running::budget::Budget;
 use running::capacity::Capacity;
 use running::checks::{Checks, Watched};
-use showing::scene::{BranchSummary, Scene};
-use showing::space_time::SpaceTime;
-use showing::window;
 
 /// An invariant as the strip shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -94,7 +91,7 @@ pub struct Session {
     /// The reason why no run can lead to the given state.
     impossible_start: Option<Diagnostic>,
     /// The author's display names and groups.
-    naming: Naming,
+    pub(crate) naming: Naming,
 }
 
 impl Session {
@@ -144,7 +141,7 @@ impl Session {
     }
 
     /// The last annotation so far whose kind is wanted.
-    fn annotation(&self, is_wanted: fn(AnnotationKind) -> bool) -> Option<&str> {
+    pub(crate) fn annotation(&self, is_wanted: fn(AnnotationKind) -> bool) -> Option<&str> {
         let here = HistoryPoint::of(self.world());
         let all = self.annotations().into_iter();
         all.rev().find(|(at, kind, _)| *at <= here && is_wanted(*kind)).map(|(.., text)| text)

@@ -8,7 +8,7 @@ use quorarium_core::render::markup::svg;
 use quorarium_core::render::parts::layout::Beside;
 use quorarium_core::render::parts::viewpoint::{Seen, StageParams};
 use quorarium_core::render::{Form, Frame, Shape};
-use quorarium_core::session::showing::scene::Scene;
+use quorarium_core::scene::Scene;
 use quorarium_core::text::escaped;
 
 /// The sizes in which a stage is drawn. Interpolation is exact where the layout is linear, so the inner values are the sizes

@@ -62,13 +62,13 @@ use quorarium_core::render::layouts::space_time::Arrangement;
 use quorarium_core::render::parts::target::Target;
 use quorarium_core::scenario::section::SectionKind;
 use quorarium_core::scenario::statement::Statement;
+use quorarium_core::scene::Scene;
 use quorarium_core::session::Session;
 use quorarium_core::session::editing::reader as parser;
 use quorarium_core::session::editing::reader::READER;
 use quorarium_core::session::opening::trust;
 use quorarium_core::session::resolving::moves::Move;
 use quorarium_core::session::running::capacity::full_notice;
-use quorarium_core::session::showing::scene::Scene;
 use quorarium_engine::protocol::erased::AnyProtocol;
 use quorarium_engine::protocol::time::Micros;
 use quorarium_engine::sim::event::EventKind;
@@ -115,7 +115,7 @@ pub struct LabState {
     pub(super) inquiry: Inquiry,
     /// How the nodes of a plain picture look, for the headline.
     #[cfg(target_arch = "wasm32")]
-    pub(crate) node_marks: Vec<quorarium_core::session::showing::plain_contents::NodeMark>,
+    pub(crate) node_marks: Vec<quorarium_core::scene::plain_contents::NodeMark>,
     /// Set from the opening of a lab without a run until the reader's first action.
     fresh: Option<fresh::Fresh>,
     /// The actions that wait for the parser, which the page downloads later.

@@ -5,7 +5,7 @@ mod table;
 pub use table::ACTIONS;
 
 use quorarium_core::render::parts::target::Target;
-use quorarium_core::session::showing::scene::Scene;
+use quorarium_core::scene::Scene;
 
 /// What a page must have for an action to be possible on it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,7 +4,7 @@ use super::walk::Picture;
 use quorarium_core::render::parts::node::latest_view;
 use quorarium_core::render::parts::target::Target;
 use quorarium_core::render::{Form, Shape};
-use quorarium_core::session::showing::scene::Scene;
+use quorarium_core::scene::Scene;
 use quorarium_engine::protocol::epoch::Epoch;
 use std::collections::{BTreeMap, BTreeSet};
 

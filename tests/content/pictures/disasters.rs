@@ -4,8 +4,8 @@ use super::fonts::Fonts;
 use super::overviews::{FRAMES, draw};
 use quorarium_core::lesson::compile;
 use quorarium_core::lesson::player::{Player, perform};
+use quorarium_core::scene::consequences::violations_label;
 use quorarium_core::session::Session;
-use quorarium_core::session::showing::consequences::violations_label;
 use std::rc::Rc;
 
 /// A lesson with one stop, whose picture block begins on line 15.

@@ -10,7 +10,7 @@ use quorarium_core::render::parts::layout::{Beside, Bounds, length};
 use quorarium_core::render::parts::target::Target;
 use quorarium_core::render::parts::viewpoint::{Seen, StageParams};
 use quorarium_core::render::{Form, Frame, Point, Shape};
-use quorarium_core::session::showing::scene::{MessageEnd, MessageScene, Scene};
+use quorarium_core::scene::{MessageEnd, MessageScene, Scene};
 use quorarium_engine::protocol::profile;
 
 /// The number of points at which a line is examined.

@@ -4,7 +4,7 @@ use super::fonts::Fonts;
 use super::walk::Picture;
 use quorarium_core::render::parts::layout::{Bounds, Layout};
 use quorarium_core::render::{Form, Point, Shape};
-use quorarium_core::session::showing::scene::{MessageScene, Scene};
+use quorarium_core::scene::{MessageScene, Scene};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::command::written;
 use quorarium_engine::protocol::time::Micros;

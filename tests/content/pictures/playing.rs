@@ -9,8 +9,8 @@ use quorarium_core::render::parts::layout::{Bounds, Layout};
 use quorarium_core::render::parts::message::Flights;
 use quorarium_core::render::parts::viewpoint::{Seen, StageParams};
 use quorarium_core::render::{Form, Shape};
+use quorarium_core::scene::MessageScene;
 use quorarium_core::session::pacing::traffic::{Tempo, Traffic, Trip};
-use quorarium_core::session::showing::scene::MessageScene;
 use std::collections::BTreeSet;
 use std::env;
 

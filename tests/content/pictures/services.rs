@@ -4,8 +4,8 @@ use quorarium_core::render::layouts::stage;
 use quorarium_core::render::parts::layout::Beside;
 use quorarium_core::render::parts::viewpoint::{Seen, StageParams};
 use quorarium_core::render::{Form, Frame, Shape};
+use quorarium_core::scene::Scene;
 use quorarium_core::session::opening::open::open_scenario;
-use quorarium_core::session::showing::scene::Scene;
 
 /// A lab without its console, a lesson, an embed, a phone, and a lesson and an embed on a phone.
 const SIZES: [(u32, u32); 6] =

@@ -1,7 +1,7 @@
 //! The ballot table of Basic Paxos against what the acceptors' disks hold and what is in flight, after every event.
 
 use crate::support::scenarios::run;
-use quorarium_core::session::showing::scene::{BALLOTS, MessageEnd, Scene};
+use quorarium_core::scene::{BALLOTS, MessageEnd, Scene};
 use quorarium_engine::protocol::inspect::{BallotRow, RequestStatus};
 use quorarium_engine::protocol::value::Value;
 

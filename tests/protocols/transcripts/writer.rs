@@ -3,7 +3,7 @@
 use super::{LONG, WORDS};
 use quorarium_core::catalog::find_protocol;
 use quorarium_core::scenario::statement::Statement;
-use quorarium_core::session::showing::scene::{self, MessageEnd, MessageScene, NodeScene, Scene};
+use quorarium_core::scene::{self, MessageEnd, MessageScene, NodeScene, Scene};
 use quorarium_core::session::{self, Session};
 use quorarium_engine::protocol::digest::Digest;
 use quorarium_engine::sim::trace::TraceLine;

@@ -10,7 +10,7 @@ use crate::render::parts::viewpoint::{Seen, StageParams};
 use crate::render::{Anchor, Form, Length, Point, Shape, px};
 use crate::scenario::phrase::NodeVerb;
 use crate::scenario::statement::Statement;
-use crate::session::showing::scene::{NodeScene, Scene};
+use crate::scene::{NodeScene, Scene};
 use quorarium_engine::protocol::epoch::Epoch;
 use quorarium_engine::protocol::time::Micros;
 use quorarium_engine::sim::history::NOBODY;

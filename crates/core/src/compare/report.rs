@@ -3,9 +3,9 @@
 use super::answer::finding;
 use super::{Comparison, Run, transaction};
 use crate::scenario::phrase::Answer;
+use crate::scene::NodeScene;
 use crate::session::explaining::sources::sources;
 use crate::session::past::cost::Cost;
-use crate::session::showing::scene::NodeScene;
 use quorarium_engine::protocol::time::Micros;
 use quorarium_engine::sim::trace::TraceLine;
 use quorarium_engine::translation::{lookup, msg, tr};

@@ -3,9 +3,9 @@
 mod moves;
 
 use crate::render::charts::undecided::Mark;
+use crate::scene::{Scene, scene};
 use crate::session::exporting::swarm_export;
 use crate::session::opening::open::open_scenario;
-use crate::session::showing::scene::{Scene, scene};
 use moves::{Choice, Move};
 use quorarium_engine::model_checker::VALUES;
 use quorarium_engine::protocol::command::Operation;

@@ -4,7 +4,7 @@ use crate::render::parts::target::Target;
 use crate::scenario::condition::Expr;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::evaluate::Facts;
-use crate::session::showing::scene::{MessageEnd, MessageScene, Scene};
+use crate::scene::{MessageEnd, MessageScene, Scene};
 use quorarium_engine::protocol::value::{Value, grouped};
 use quorarium_engine::translation::displayed;
 use serde::de::Error;

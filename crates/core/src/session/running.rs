@@ -7,7 +7,7 @@ pub mod capacity;
 pub(super) mod checks;
 pub mod explore;
 pub mod multi_raft;
-pub(super) mod perform;
+pub(crate) mod perform;
 pub(super) mod rehearsal;
 pub(super) mod rejections;
 pub mod simulation;

@@ -2,7 +2,7 @@
 //! moment, or else describes the last action.
 
 use super::run::LabRun;
-use quorarium_core::session::showing::scene::Scene;
+use quorarium_core::scene::Scene;
 use quorarium_engine::sim::event::EventKind;
 use quorarium_engine::sim::trace::TraceLine;
 use quorarium_engine::translation::tr;

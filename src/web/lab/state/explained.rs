@@ -2,10 +2,10 @@
 
 use super::run::LabRun;
 use quorarium_core::render::parts::target::Target;
+use quorarium_core::scene::Scene;
 use quorarium_core::session::Session;
 use quorarium_core::session::explaining::why::{About, Quorum, Why};
 use quorarium_core::session::explaining::why_not::{RollCall, Subject, WhyNot};
-use quorarium_core::session::showing::scene::Scene;
 use std::rc::Rc;
 
 /// The cached explanation, and the query that it answers.

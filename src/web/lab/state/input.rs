@@ -6,7 +6,7 @@ use crate::web::action::{Sheet, UiAction};
 use quorarium_core::render::parts::target::Target;
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::scenario::word::Word;
-use quorarium_core::session::showing::scene::Scene;
+use quorarium_core::scene::Scene;
 use quorarium_engine::protocol::cluster::NodeSet;
 use quorarium_engine::sim::history::Record;
 use quorarium_engine::translation::tr;

@@ -1,7 +1,7 @@
 //! The partitions that the Partition menu offers.
 
-use quorarium_core::session::showing::partition::is_quorum;
-use quorarium_core::session::showing::scene::{NodeScene, Scene};
+use quorarium_core::scene::partition::is_quorum;
+use quorarium_core::scene::{NodeScene, Scene};
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::sort::sort_by_number;
 use quorarium_engine::protocols::quorum::majority;

@@ -13,7 +13,7 @@ pub use requests::{choices as requests, next_proposal};
 
 use super::LabState;
 use crate::web::icons;
-use quorarium_core::session::showing::scene::{NodeScene, Scene};
+use quorarium_core::scene::{NodeScene, Scene};
 use quorarium_engine::protocol::inspect::Glyph;
 use quorarium_engine::translation::tr;
 

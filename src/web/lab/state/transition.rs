@@ -1,8 +1,8 @@
 //! Animates one step: the clock runs to the event's time, the messages move along, and then the event is shown.
 
 use crate::web::pace::Tween;
+use quorarium_core::scene::Scene;
 use quorarium_core::session::pacing::traffic::Traffic;
-use quorarium_core::session::showing::scene::Scene;
 use quorarium_engine::protocol::time::Micros;
 use std::rc::Rc;
 

@@ -4,7 +4,7 @@ use super::drag;
 use super::stroke::Cut;
 use quorarium_core::render::parts::target::Target;
 use quorarium_core::render::{Anchor, Form, Frame, Length, Point, Shape, px};
-use quorarium_core::session::showing::scene::Scene;
+use quorarium_core::scene::Scene;
 use quorarium_engine::protocol::cluster::NodeSet;
 use quorarium_engine::translation::{displayed, tr};
 use quorarium_engine::wording::{list_comma, width_in_letters};

@@ -18,7 +18,7 @@ use quorarium_core::render::parts::selection::{self, Mark};
 use quorarium_core::render::parts::target::Target;
 use quorarium_core::render::parts::viewpoint::{Seen, StageParams};
 use quorarium_core::render::{Frame, Point, Shape};
-use quorarium_core::session::showing::scene::Scene;
+use quorarium_core::scene::Scene;
 use std::rc::Rc;
 use web_sys::{Element, HtmlElement};
 use yew::NodeRef;

@@ -1,7 +1,7 @@
 //! Draws a headline in which each node's name looks like that node. The names remain text.
 
 use quorarium_core::render::layouts::plain::{Mention, mentions};
-use quorarium_core::session::showing::plain_contents::NodeMark;
+use quorarium_core::scene::plain_contents::NodeMark;
 use std::ops::Range;
 use yew::prelude::*;
 

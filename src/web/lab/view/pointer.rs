@@ -11,7 +11,7 @@ use crate::web::{browser, dom_events};
 use gloo_events::EventListener;
 use quorarium_core::render::parts::target::Target;
 use quorarium_core::render::{Point, Shape};
-use quorarium_core::session::showing::scene::{MessageEnd, MessageScene, Scene};
+use quorarium_core::scene::{MessageEnd, MessageScene, Scene};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, KeyboardEvent, PointerEvent};
 

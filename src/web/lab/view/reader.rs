@@ -19,7 +19,7 @@ use quorarium_core::live::style_sheets;
 use quorarium_core::reference_pages::{REFERENCE, ReferencePage};
 use quorarium_core::render::layouts::plain::mentions;
 use quorarium_core::scenario::subject::Subject;
-use quorarium_core::session::showing::plain_contents::NodeMark;
+use quorarium_core::scene::plain_contents::NodeMark;
 use quorarium_core::text::direction::is_right_to_left;
 use quorarium_engine::translation::{lookup, tr};
 use quorarium_engine::wording::width_in_letters;

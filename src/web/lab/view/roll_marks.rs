@@ -4,8 +4,8 @@ use crate::web::lab::state::LabState;
 use quorarium_core::render::Shape;
 use quorarium_core::render::layouts::roll_call;
 use quorarium_core::render::parts::layout::Layout;
+use quorarium_core::scene::Scene;
 use quorarium_core::session::explaining::why_not::RollCall;
-use quorarium_core::session::showing::scene::Scene;
 use std::rc::Rc;
 
 #[derive(Clone, Copy)]

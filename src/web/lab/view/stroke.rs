@@ -7,7 +7,7 @@ mod tests;
 use quorarium_core::render::parts::layout::length;
 use quorarium_core::render::parts::target::Target;
 use quorarium_core::render::{Form, Point, Shape};
-use quorarium_core::session::showing::scene::Scene;
+use quorarium_core::scene::Scene;
 use quorarium_engine::protocol::cluster::{Cluster, NodeId, NodeSet};
 
 /// A stroke counts as a closed loop if it is this many times as long as the gap between its ends.

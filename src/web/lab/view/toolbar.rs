@@ -10,7 +10,7 @@ use crate::web::widgets::icon::{self, icon};
 use quorarium_core::lesson::course::WITH_CHALLENGES;
 use quorarium_core::link::route::Route;
 use quorarium_core::link::{Query, View};
-use quorarium_core::session::showing::scene::Scene;
+use quorarium_core::scene::Scene;
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 

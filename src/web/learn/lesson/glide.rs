@@ -1,6 +1,6 @@
 //! The end of a plain picture's movement. No step happens in it, but the messages in flight travel on to where the stop shows them.
 
-use quorarium_core::session::showing::scene::Scene;
+use quorarium_core::scene::Scene;
 use quorarium_engine::protocol::time::Micros;
 
 /// How long it takes, in real milliseconds.

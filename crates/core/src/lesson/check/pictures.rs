@@ -6,9 +6,9 @@ use crate::lesson::player::{Pending, PlayError, Player, ShownBlock};
 use crate::render::layouts::invitation;
 use crate::render::marks::emphasis::Emphasis;
 use crate::scenario::diagnostic::Diagnostic;
+use crate::scene::Scene;
 use crate::session::resolving::moves::InvitedMove;
 use crate::session::running::simulation::Simulation;
-use crate::session::showing::scene::Scene;
 
 /// The `picture` blocks of a part that have applied so far.
 #[derive(Default)]

@@ -11,9 +11,9 @@ use crate::scenario::drawing::{PictureChoice, PictureKind};
 use crate::scenario::picture_parts;
 use crate::scenario::statement::Statement;
 use crate::scenario::word::did_you_mean;
-use crate::session::showing::picture_choice::subject_parts;
-use crate::session::showing::plain_settings::log_owner;
-use crate::session::showing::scene::Scene;
+use crate::scene::Scene;
+use crate::scene::picture_choice::subject_parts;
+use crate::scene::plain_settings::log_owner;
 use quorarium_engine::sim::history::AnnotationKind;
 
 const VARIABLES_MAX: usize = 2;

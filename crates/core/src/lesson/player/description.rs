@@ -8,9 +8,9 @@ use crate::scenario::drawing::{PictureChoice, PictureKind};
 use crate::scenario::parse::parse_statement;
 use crate::scenario::picture_parts::{Part, Parts};
 use crate::scenario::statement::Statement;
+use crate::scene::plain_settings::{LABELS, PlainSettings, log_owner};
+use crate::scene::reserved::Reserved;
 use crate::session::Session;
-use crate::session::showing::plain_settings::{LABELS, PlainSettings, log_owner};
-use crate::session::showing::reserved::Reserved;
 use quorarium_engine::sim::history::AnnotationKind;
 
 /// The part that each of a lesson's details stands for.

@@ -4,7 +4,7 @@ use super::{Outcome, Player, ShownBlock};
 use crate::lesson::Block;
 use crate::lesson::prose::{Inline, LinkTarget, Text, plain, targets};
 use crate::scenario::subject::Subject;
-use crate::session::showing::plain_settings::{field_names, named_indexes};
+use crate::scene::plain_settings::{field_names, named_indexes};
 
 impl Player {
     /// The blocks about the present state of the run.

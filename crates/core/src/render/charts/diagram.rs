@@ -11,9 +11,9 @@ mod write;
 
 use crate::render::parts::node;
 use crate::render::{Frame, Shape};
+use crate::scene::Scene;
 use crate::session::Session;
 use crate::session::past::transitions::Transitions;
-use crate::session::showing::scene::Scene;
 use cycle::Cycle;
 use quorarium_engine::protocol::inspect::Glyph;
 use quorarium_engine::translation::{lookup, tr};

@@ -19,7 +19,7 @@ use crate::render::parts::pen::Pen;
 use crate::render::parts::viewpoint::Seen;
 use crate::render::parts::{partition, tally};
 use crate::render::{Frame, Shape};
-use crate::session::showing::scene::Scene;
+use crate::scene::Scene;
 use plan::Plan;
 use quorarium_engine::protocol::inspect::{BallotCell, BallotRow, RequestStatus};
 use quorarium_engine::translation::tr;

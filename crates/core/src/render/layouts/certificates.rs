@@ -15,7 +15,7 @@ use crate::render::parts::target::Target;
 use crate::render::parts::viewpoint::Seen;
 use crate::render::parts::{count, tally};
 use crate::render::{Anchor, Form, Point, Shape};
-use crate::session::showing::scene::{NodeScene, Scene};
+use crate::scene::{NodeScene, Scene};
 use columns::{Column, Subject};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::headline::Count;

@@ -13,9 +13,9 @@ use crate::render::{Frame, Shape};
 use crate::scenario::drawing::{PictureChoice, PictureKind};
 use crate::scenario::picture_parts::{Part, Parts};
 use crate::scenario::subject::Subject;
+use crate::scene::Scene;
+use crate::scene::plain_settings::{CitedEntry, PlainSettings};
 use crate::session::Session;
-use crate::session::showing::plain_settings::{CitedEntry, PlainSettings};
-use crate::session::showing::scene::Scene;
 
 /// What a reader needs in order to see what an action does, and what will happen next.
 const FOR_ACTING: Parts = Parts::BASIC.and(Parts::of(&[

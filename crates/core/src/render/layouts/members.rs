@@ -4,7 +4,7 @@ use crate::render::marks::quorum;
 use crate::render::parts::key::voters::{class, outlines, words};
 use crate::render::parts::layout::{Layout, count};
 use crate::render::{Form, Point, Shape};
-use crate::session::showing::scene::Scene;
+use crate::scene::Scene;
 
 /// The distance from a node's timer to the first outline, and from one outline to the next.
 const FIRST_GAP: i32 = 10;

@@ -13,7 +13,7 @@ use crate::render::parts::layout::{
 use crate::render::parts::partition::{self, Areas};
 use crate::render::parts::{client, node, rivals, rows, table};
 use crate::render::{Anchor, Frame, Point};
-use crate::session::showing::scene::Scene;
+use crate::scene::Scene;
 use polygon::Polygon;
 use quorarium_engine::protocol::cluster::NodeSet;
 

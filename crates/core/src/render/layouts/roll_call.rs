@@ -13,8 +13,8 @@ use crate::render::parts::room::Room;
 use crate::render::parts::sign::{self, Sign};
 use crate::render::parts::{links, tally};
 use crate::render::{Anchor, Form, Point, Shape};
+use crate::scene::Scene;
 use crate::session::explaining::why_not::{Fate, Mark, RollCall, Row};
-use crate::session::showing::scene::Scene;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::profile::Picture;
 

@@ -14,7 +14,7 @@ use crate::render::parts::tally;
 use crate::render::parts::target::Target;
 use crate::render::parts::viewpoint::Seen;
 use crate::render::{Frame, Shape};
-use crate::session::showing::scene::Scene;
+use crate::scene::Scene;
 use cluster::Numbering;
 
 /// The width of the data's column, in pixels. The page's console has the same.

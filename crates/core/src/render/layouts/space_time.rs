@@ -15,11 +15,11 @@ use crate::render::parts::layout::{Bounds, tenths};
 use crate::render::parts::{key, tally};
 use crate::render::{Form, Frame, Shape};
 use crate::scenario::drawing::PictureKind;
+use crate::scene::Scene;
+use crate::scene::space_time::SpaceTime;
+use crate::scene::space_time::rounds::{Column, columns};
 use crate::session::Session;
 use crate::session::past::causal_past::CausalPast;
-use crate::session::showing::scene::Scene;
-use crate::session::showing::space_time::SpaceTime;
-use crate::session::showing::space_time::rounds::{Column, columns};
 use lanes::Lanes;
 use quorarium_engine::translation::tr;
 

@@ -18,7 +18,7 @@ use crate::render::parts::table::has_logs;
 use crate::render::parts::viewpoint::Seen;
 use crate::render::parts::{client, count, partition, rows, tally};
 use crate::render::{Frame, Point, Shape};
-use crate::session::showing::scene::{NodeScene, Scene};
+use crate::scene::{NodeScene, Scene};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::transaction::{ParticipantView, Status};
 use quorarium_engine::translation::tr;

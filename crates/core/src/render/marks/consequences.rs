@@ -8,8 +8,8 @@ use crate::render::parts::rows::struck_word_key;
 use crate::render::parts::table::Tally;
 use crate::render::parts::{client, docks, figures, node};
 use crate::render::{Anchor, Form, Length, Point, Shape};
-use crate::session::showing::consequences::Mark;
-use crate::session::showing::scene::Scene;
+use crate::scene::Scene;
+use crate::scene::consequences::Mark;
 use quorarium_engine::protocol::epoch::Epoch;
 use quorarium_engine::translation::tr;
 

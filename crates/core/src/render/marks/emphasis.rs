@@ -2,9 +2,9 @@
 
 use crate::scenario::picture_parts::Part;
 use crate::scenario::subject::{CountChoice, Counted, Subject};
-use crate::session::showing::consequences::Mark;
-use crate::session::showing::scene::Scene;
-use crate::session::showing::subject::last_index;
+use crate::scene::Scene;
+use crate::scene::consequences::Mark;
+use crate::scene::subject::last_index;
 use quorarium_engine::multi_raft::descriptor::RangeId;
 use std::rc::Rc;
 

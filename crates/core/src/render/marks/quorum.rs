@@ -5,8 +5,8 @@ use crate::render::parts::key::{Key, Sample};
 use crate::render::parts::layout::{Layout, count, length, tenths};
 use crate::render::{Anchor, Form, Length, Point, Shape, px};
 use crate::scenario::picture_parts::Part;
+use crate::scene::Scene;
 use crate::session::explaining::why::Quorum;
-use crate::session::showing::scene::Scene;
 use quorarium_engine::translation::tr;
 
 /// The distance from a node's outer edge to the first outline, and between consecutive outlines.

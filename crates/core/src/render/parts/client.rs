@@ -5,7 +5,7 @@ use super::layout::{Bounds, Layout, count, length, tenths};
 use super::node::{self};
 use super::room::Room;
 use crate::render::{Anchor, Form, Point, Shape};
-use crate::session::showing::scene::{ClientScene, Scene};
+use crate::scene::{ClientScene, Scene};
 use quorarium_engine::protocol::command::written;
 use quorarium_engine::protocol::sort::sort_by_number;
 use quorarium_engine::translation::tr;

@@ -7,7 +7,7 @@ use super::sign::{self, Sign};
 use super::table::Tally;
 use super::{rivals, tally};
 use crate::render::{Anchor, Form, Length, Point, Shape};
-use crate::session::showing::scene::{MessageEnd, NodeScene, Scene};
+use crate::scene::{MessageEnd, NodeScene, Scene};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::headline::{Count, CountKind};
 use quorarium_engine::protocol::quorum_sizes::QuorumKind;

@@ -7,7 +7,7 @@ use super::layout::{Bounds, Layout, tenths};
 use super::room::Room;
 use super::{key, node};
 use crate::render::Point;
-use crate::session::showing::scene::MessageEnd;
+use crate::scene::MessageEnd;
 use quorarium_engine::protocol::cluster::NodeId;
 
 /// The least width and the height of a card. It gets wider if its words need that.

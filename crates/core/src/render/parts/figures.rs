@@ -7,7 +7,7 @@ use super::node::{self, Attention};
 use super::viewpoint::StageParams;
 use super::{key, links};
 use crate::render::{Anchor, Point, Shape};
-use crate::session::showing::scene::{NodeScene, Scene};
+use crate::scene::{NodeScene, Scene};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::time::Micros;
 

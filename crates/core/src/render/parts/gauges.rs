@@ -9,7 +9,7 @@ use super::rows::is_free_below;
 use super::table::has_logs;
 use super::values;
 use crate::render::{Anchor, Form, Length, Point, Shape};
-use crate::session::showing::scene::{MessageEnd, NodeScene, Scene, TimerScene};
+use crate::scene::{MessageEnd, NodeScene, Scene, TimerScene};
 use quorarium_engine::protocol::time::Micros;
 use quorarium_engine::protocol::timers::TimerKind;
 use quorarium_engine::translation::tr;

@@ -9,7 +9,7 @@ use super::font::Font;
 use super::layout::tenths;
 use super::sign::{self, Sign};
 use crate::render::{Anchor, Form, Frame, Point, Shape};
-use crate::session::showing::scene::Scene;
+use crate::scene::Scene;
 use quorarium_engine::translation::tr;
 
 /// The space between two items.

@@ -4,7 +4,7 @@ use super::layout::{Bounds, Layout, along};
 use super::target::Target;
 use super::{client, votes};
 use crate::render::{Form, Length, Point, Shape};
-use crate::session::showing::scene::Scene;
+use crate::scene::Scene;
 use quorarium_engine::protocol::profile::Picture;
 use quorarium_engine::translation::tr;
 

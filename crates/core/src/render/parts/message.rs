@@ -20,8 +20,8 @@ pub(in crate::render) use card::tail;
 use super::layout::Layout;
 use super::room::Room;
 use crate::render::Shape;
+use crate::scene::{MessageEnd, MessageScene, Scene};
 use crate::session::pacing::traffic::Trip;
-use crate::session::showing::scene::{MessageEnd, MessageScene, Scene};
 use quorarium_engine::protocol::inspect::Glyph;
 
 /// The messages to draw in one frame.

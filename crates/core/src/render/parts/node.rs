@@ -7,7 +7,7 @@ use super::layout::{Bounds, Layout, SMALL, count};
 use super::selection::{self, Mark};
 use super::table::{ROLES, ROLES_SHORT};
 use crate::render::{Anchor, Form, Length, Point, Shape, px};
-use crate::session::showing::scene::{NodeScene, Scene, TimerScene};
+use crate::scene::{NodeScene, Scene, TimerScene};
 use quorarium_engine::protocol::epoch::Epoch;
 use quorarium_engine::protocol::headline::capitalised;
 use quorarium_engine::protocol::inspect::{Glyph, NodeView, Vocabulary};

@@ -6,7 +6,7 @@ use super::layout::{Beside, Bounds, Layout, Rows, count, tenths};
 use super::node::latest_view;
 use super::tally;
 use crate::render::{Anchor, Form, Frame, Point, Shape};
-use crate::session::showing::scene::Scene;
+use crate::scene::Scene;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::headline::CountKind;
 use quorarium_engine::protocol::ranking::{Criterion, Ranking, VoteView};

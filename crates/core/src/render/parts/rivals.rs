@@ -5,7 +5,7 @@ use super::font::Font;
 use super::layout::{Beside, Layout, count};
 use super::table::Tally;
 use crate::render::{Anchor, Form, Point, Shape};
-use crate::session::showing::scene::Scene;
+use crate::scene::Scene;
 use quorarium_engine::protocol::headline::Count;
 use quorarium_engine::protocol::sort::sort_by_number;
 use quorarium_engine::translation::tr;

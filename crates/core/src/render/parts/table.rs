@@ -5,7 +5,7 @@ use super::key::{self, Footer};
 use super::layout::{Beside, Bounds, Rows, count, tenths};
 use super::{ranking, tally};
 use crate::render::Frame;
-use crate::session::showing::scene::Scene;
+use crate::scene::Scene;
 use quorarium_engine::protocol::profile::Picture;
 
 /// The places that a ring's rows have besides those of all rows. Lengths are in tenths of a pixel.

@@ -6,7 +6,7 @@ use super::font::Font;
 use super::layout::{Bounds, count};
 use super::node::latest_view;
 use crate::render::{Anchor, Form, Length, Point, Shape};
-use crate::session::showing::scene::Scene;
+use crate::scene::Scene;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::headline::Count;
 use quorarium_engine::protocol::inspect::PhaseState;

@@ -5,7 +5,7 @@ use super::layout::{Layout, Rows};
 use super::rows::{glow, is_free_below};
 use super::table::TERM_LABEL;
 use crate::render::{Anchor, Form, Point, Shape};
-use crate::session::showing::scene::{NodeScene, Scene};
+use crate::scene::{NodeScene, Scene};
 use quorarium_engine::protocol::value::Value;
 use quorarium_engine::translation::tr;
 

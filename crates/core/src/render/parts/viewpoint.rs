@@ -3,7 +3,7 @@
 use super::layout::Beside;
 use super::target::Target;
 use crate::render::Frame;
-use crate::session::showing::scene::Scene;
+use crate::scene::Scene;
 use quorarium_engine::protocol::time::Micros;
 
 /// The view options of the stage.

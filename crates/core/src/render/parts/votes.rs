@@ -3,7 +3,7 @@
 use super::layout::{Layout, along};
 use super::node::latest_view;
 use crate::render::{Point, Shape};
-use crate::session::showing::scene::{NodeScene, Scene};
+use crate::scene::{NodeScene, Scene};
 use quorarium_engine::protocol::value::Value;
 
 /// The candidate in a node's recorded vote, as long as the election of that term is open.

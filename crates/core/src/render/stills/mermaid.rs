@@ -3,9 +3,9 @@
 //! An arrow is placed where its message arrived or was lost, so that the lines are in the order of the steps.
 
 use super::still::heading;
+use crate::scene::MessageEnd;
+use crate::scene::space_time::{Delivery, LaneEvent, MessagePath, SpaceTime};
 use crate::session::Session;
-use crate::session::showing::scene::MessageEnd;
-use crate::session::showing::space_time::{Delivery, LaneEvent, MessagePath, SpaceTime};
 use quorarium_engine::sim::event::EventKind;
 use quorarium_engine::translation::{displayed, tr};
 use std::fmt::Write;

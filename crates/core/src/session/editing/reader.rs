@@ -28,7 +28,7 @@ fn size(protocol: &str) -> u8 {
 
 #[derive(Clone, Copy)]
 pub struct Reader {
-    pub(in crate::session) facts: fn(&Context) -> &dyn Facts,
+    pub(crate) facts: fn(&Context) -> &dyn Facts,
     /// Reads the statements of a line. If the flag is set, an ambiguous command is an error.
     pub read_line: fn(&Session, &str, bool) -> Result<Vec<Statement>, Diagnostic>,
     /// Opens a session from the setup lines of a scenario.

@@ -1,8 +1,8 @@
 //! The sentence below the headline. It describes the current step, unless that would hide the reason for the headline.
 
 use super::sources::source_name;
+use crate::scene::consequences::{explain, rules_off_label, unsafe_quorums};
 use crate::session::Session;
-use crate::session::showing::consequences::{explain, rules_off_label, unsafe_quorums};
 use quorarium_engine::protocol::consequence::Consequence;
 use quorarium_engine::protocol::headline::CountKind;
 use quorarium_engine::protocol::rule::Rule;

@@ -41,18 +41,18 @@ pub fn annotated(history: &History, set_up: &str, annotation: &Annotation) -> Op
 /// A text, and how much of a history it tells.
 pub struct Written {
     /// The text before its section.
-    pub(in crate::session) text: String,
+    pub(crate) text: String,
     /// The section, which has to stay at the end.
-    pub(in crate::session) section: String,
+    pub(crate) section: String,
     /// The name of each branch, its end, and the number of its annotations.
-    pub(in crate::session) branches: Vec<(String, HistoryPoint, usize)>,
+    pub(crate) branches: Vec<(String, HistoryPoint, usize)>,
     /// The branch at whose end the text ends; none if it ends in the past.
     line: Option<usize>,
 }
 
 impl Written {
     /// The text that a history has just come from.
-    pub(in crate::session) fn new(history: &History, text: &str) -> Written {
+    pub(crate) fn new(history: &History, text: &str) -> Written {
         let branches = history.branches().iter();
         let (text, section) = section::split(text);
         Written {

@@ -46,7 +46,7 @@ impl Session {
 }
 
 /// Opens a scenario on its own section, for the protocol that is named on `line`. Returns `None` for a built-in protocol.
-pub(in crate::session) fn open(
+pub(crate) fn open(
     scenario: &Scenario,
     line: u32,
     name: &str,

@@ -90,7 +90,7 @@ fn complete(
 }
 
 /// The error about a state that can be played, although no run can lead to it.
-pub(in crate::session) fn warning(setup: &Setup, lines: &[GivenLine]) -> Option<Diagnostic> {
+pub(crate) fn warning(setup: &Setup, lines: &[GivenLine]) -> Option<Diagnostic> {
     let state = setup.given.as_ref().filter(|it| !it.stated.allows_any_state)?;
     let reason = setup.protocol.why_unreachable(&state.disks, &state.stated, &setup.nodes())?;
 

@@ -158,7 +158,7 @@ pub(in crate::session) fn cluster_line(
 }
 
 /// The protocol with the name on this line, or the service that the scenario runs on it.
-pub(in crate::session) fn entry(
+pub(crate) fn entry(
     scenario: &Scenario,
     line: u32,
     name: &Word,

@@ -11,8 +11,8 @@ mod trip;
 pub use trip::Trip;
 
 use super::watching::{self, TRAVEL_MS};
+use crate::scene::{MessageScene, Scene, message_scene, scene};
 use crate::session::Session;
-use crate::session::showing::scene::{MessageScene, Scene, message_scene, scene};
 use haste::Haste;
 use holds::Holds;
 use quorarium_engine::protocol::time::Micros;

@@ -36,9 +36,7 @@ impl<T> Stop<T> {
 
 /// Groups annotations, each given with its step, into stops. Asides before the first note belong to the first stop. An answer
 /// that does not follow an open question is a stop of its own.
-pub(in crate::session) fn group<T>(
-    all: impl Iterator<Item = (u64, AnnotationKind, T)>,
-) -> Vec<Stop<T>> {
+pub(crate) fn group<T>(all: impl Iterator<Item = (u64, AnnotationKind, T)>) -> Vec<Stop<T>> {
     let (mut stops, mut early) = (Vec::<Stop<T>>::new(), Vec::new());
     for (step, kind, it) in all {
         match (kind, stops.last_mut()) {

@@ -1,8 +1,8 @@
 //! The objects that `--json` prints and JavaScript sees: one for each step, and one with the whole state.
 
 use super::runner;
+use crate::scene::{MessageEnd, MessageScene, NodeScene, Scene};
 use crate::session::Session;
-use crate::session::showing::scene::{MessageEnd, MessageScene, NodeScene, Scene};
 use quorarium_engine::protocol::value::Value;
 use quorarium_engine::sim::network::Endpoint;
 use quorarium_engine::sim::trace::TraceLine;

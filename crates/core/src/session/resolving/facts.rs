@@ -354,7 +354,7 @@ pub(in crate::session) fn domain(
 }
 
 /// The roles of a protocol's members, followed by their aliases.
-pub(in crate::session) fn roles(profile: &Profile) -> Vec<&'static str> {
+pub(crate) fn roles(profile: &Profile) -> Vec<&'static str> {
     let mut roles = match domain(profile, "role") {
         Some(Domain::Word(roles)) => roles,
         _ => profile.roles.iter().map(|(_, role)| *role).collect(),

@@ -15,7 +15,7 @@ pub(in crate::session) fn field(protocol: &dyn AnyProtocol, name: &Word) -> Opti
 }
 
 /// The lie in its standard spelling. The world reports an unknown field or an invalid value.
-pub(in crate::session) fn read(protocol: &dyn AnyProtocol, name: &Word, value: &GivenValue) -> Lie {
+pub(crate) fn read(protocol: &dyn AnyProtocol, name: &Word, value: &GivenValue) -> Lie {
     let text = texts(value.words()).join(" ");
     let Some(field) = field(protocol, name) else {
         return Lie { field: name.text.clone(), value: text };

@@ -245,7 +245,7 @@ impl Move {
     }
 
     /// Its name on a button.
-    pub(in crate::session) fn label(&self, world: &World) -> String {
+    pub(crate) fn label(&self, world: &World) -> String {
         let name = |node: &NodeId| world.cluster().name(*node);
         match self {
             Move::Crash(node) => tr!("Crash {name}", name = name(node)),

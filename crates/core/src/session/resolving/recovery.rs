@@ -13,10 +13,7 @@ use quorarium_engine::sim::world::World;
 const LOG: &str = "log";
 
 /// The action for a statement.
-pub(in crate::session) fn action(
-    world: &World,
-    statement: &DiskStatement,
-) -> Result<Action, Diagnostic> {
+pub(crate) fn action(world: &World, statement: &DiskStatement) -> Result<Action, Diagnostic> {
     let named = |word| node(world.cluster(), word);
     let backup = |action| Ok(Action::Backup(Box::new(action)));
     Ok(Action::Disk(match statement {
@@ -63,7 +60,7 @@ fn check_pair(bumps_revision: bool, marks_compacted: bool) -> Result<(), Diagnos
 }
 
 /// The statement for an action.
-pub(in crate::session) fn statement(cluster: &Cluster, action: DiskAction) -> DiskStatement {
+pub(crate) fn statement(cluster: &Cluster, action: DiskAction) -> DiskStatement {
     let name = |node| Word::new(cluster.name(node));
     match action {
         DiskAction::ForceNewCluster(node) => DiskStatement::ForceNewCluster(name(node)),

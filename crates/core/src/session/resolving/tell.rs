@@ -11,7 +11,7 @@ use quorarium_engine::sim::world::World;
 
 /// The action that hands this message to `to`. A message that the protocol does not have is a mistake in the text, so it is
 /// reported here and not as an impossible action.
-pub(in crate::session) fn action(
+pub(crate) fn action(
     world: &World,
     [to, from, kind]: [&Word; 3],
     fields: &[(Word, GivenValue)],
@@ -34,7 +34,7 @@ pub(in crate::session) fn action(
     Ok(Action::Tell(Box::new(told)))
 }
 
-pub(in crate::session) fn statement(cluster: &Cluster, told: &Told) -> Statement {
+pub(crate) fn statement(cluster: &Cluster, told: &Told) -> Statement {
     let value = |value: &FieldValue| match value {
         FieldValue::Word(word) => GivenValue::Word(Word::new(word)),
         FieldValue::List(words) => GivenValue::List(words.iter().map(Word::new).collect()),

@@ -18,7 +18,7 @@ const NAMED_MAX: usize = 3;
 
 /// The lines of a scenario that have made a request.
 #[derive(Default)]
-pub(in crate::session) struct Requests {
+pub(crate) struct Requests {
     /// The line and its statement, by the branch and the step of the request.
     lines: BTreeMap<(usize, u64), (u32, Statement)>,
 }

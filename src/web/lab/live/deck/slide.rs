@@ -19,7 +19,7 @@ use crate::web::present::slide::{Layout, band, words};
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::svg::image;
 use crate::web::widgets::transport::button;
-use quorarium_core::session::showing::consequences::LostWrite;
+use quorarium_core::scene::consequences::LostWrite;
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 

@@ -7,8 +7,8 @@ use crate::web::action::UiAction;
 use crate::web::lab::state::LabState;
 use crate::web::pace::Speed;
 use quorarium_core::presets::PRESETS;
+use quorarium_core::scene::MessageEnd;
 use quorarium_core::session::reporting::runner::end_of_scenario;
-use quorarium_core::session::showing::scene::MessageEnd;
 use quorarium_engine::protocol::headline::Count;
 use std::collections::BTreeMap;
 

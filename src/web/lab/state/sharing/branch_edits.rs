@@ -5,8 +5,8 @@ use super::opening::Origin;
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::run::LabRun;
 use quorarium_core::scenario::diagnostic::Diagnostic;
+use quorarium_core::scene::BranchSummary;
 use quorarium_core::session::editing::reader::READER;
-use quorarium_core::session::showing::scene::BranchSummary;
 use quorarium_engine::sim::history::Comparison;
 
 /// How long the Undo button is shown after a deletion, in milliseconds.

@@ -7,7 +7,7 @@ use crate::web::lab::state::LabState;
 use quorarium_core::scenario::command::CommandText;
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::scenario::word::Word;
-use quorarium_core::session::showing::scene::NodeScene;
+use quorarium_core::scene::NodeScene;
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::command::Operation;
 use quorarium_engine::protocol::profile::MainAction;

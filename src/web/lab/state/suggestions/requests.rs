@@ -4,7 +4,7 @@ use super::{Suggestion, all_down, extra, transaction};
 use crate::web::icons;
 use crate::web::lab::state::LabState;
 use quorarium_core::scenario::statement::Statement;
-use quorarium_core::session::showing::scene::{NodeScene, Scene};
+use quorarium_core::scene::{NodeScene, Scene};
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::command::written;
 use quorarium_engine::protocol::profile::Workload;

@@ -4,7 +4,7 @@ use super::Suggestion;
 use super::requests::free_client;
 use crate::web::icons;
 use crate::web::lab::state::LabState;
-use quorarium_core::session::showing::scene::{NodeScene, Scene};
+use quorarium_core::scene::{NodeScene, Scene};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::transaction::{ABORT, COMMIT, Status};
 use quorarium_engine::translation::tr;

@@ -7,8 +7,8 @@ use crate::web::lab::state::sharing::LabTask;
 use crate::web::player::header;
 use crate::web::widgets::field::Field;
 use crate::web::widgets::memo::memo;
+use quorarium_core::scene::BranchSummary;
 use quorarium_core::session::running::branch_name::shown_name;
-use quorarium_core::session::showing::scene::BranchSummary;
 use quorarium_engine::translation::tr;
 use yew::prelude::*;
 

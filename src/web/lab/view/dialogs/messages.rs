@@ -2,7 +2,7 @@
 
 use crate::web::lab::state::LabState;
 use quorarium_core::render::parts::target::Target;
-use quorarium_core::session::showing::scene::MessageScene;
+use quorarium_core::scene::MessageScene;
 use quorarium_engine::translation::tr;
 use yew::prelude::*;
 

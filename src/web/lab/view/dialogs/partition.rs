@@ -2,7 +2,7 @@
 
 use crate::web::lab::state::input::choosable;
 use crate::web::lab::state::{LabState, splits};
-use quorarium_core::session::showing::scene::Scene;
+use quorarium_core::scene::Scene;
 use quorarium_engine::protocol::cluster::NodeSet;
 use quorarium_engine::translation::{displayed, tr};
 use yew::prelude::*;

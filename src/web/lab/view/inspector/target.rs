@@ -9,7 +9,7 @@ use crate::web::widgets::memo::memo;
 use quorarium_core::render::parts::node;
 use quorarium_core::render::parts::target::Target;
 use quorarium_core::scenario::number::Rate;
-use quorarium_core::session::showing::scene::{ClientScene, MessageScene, NodeScene, Scene};
+use quorarium_core::scene::{ClientScene, MessageScene, NodeScene, Scene};
 use quorarium_engine::protocol::command::written;
 use quorarium_engine::translation::{displayed, lookup, tr};
 use yew::prelude::*;

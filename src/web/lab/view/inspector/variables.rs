@@ -3,7 +3,7 @@
 use crate::web::widgets::memo::Memo;
 use quorarium_core::render::layouts::plain::renamed;
 use quorarium_core::render::parts::target::Target;
-use quorarium_core::session::showing::scene::{NodeScene, TimerScene};
+use quorarium_core::scene::{NodeScene, TimerScene};
 use quorarium_engine::sim::world::queries::NodeVariable;
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;

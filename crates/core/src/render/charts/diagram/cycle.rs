@@ -1,9 +1,9 @@
 //! The diagrams of the roles or phases that a node goes through: those of Raft, Basic Paxos and ZAB.
 
 use super::{Arrow, Chart, Chip, Look, Route, Station};
+use crate::scene::Scene;
 use crate::session::Session;
 use crate::session::past::transitions::{States, Transition, Transitions};
-use crate::session::showing::scene::Scene;
 use Route::{Back, Home, Loop, Next};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::inspect::Glyph;

@@ -2,8 +2,8 @@
 
 use super::{Arrow, Chart, Chip, Look, Route, Station};
 use crate::render::parts::node::latest_view;
+use crate::scene::Scene;
 use crate::session::Session;
-use crate::session::showing::scene::Scene;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::command::{CallId, written};
 use quorarium_engine::protocol::inspect::{Glyph, LogCell};

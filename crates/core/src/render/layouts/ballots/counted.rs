@@ -2,7 +2,7 @@
 
 use super::outcome::{self, Outcome};
 use crate::render::parts::sign::Sign;
-use crate::session::showing::scene::{MessageEnd, Scene};
+use crate::scene::{MessageEnd, Scene};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::headline::CountKind;
 use quorarium_engine::protocol::inspect::LogCell;

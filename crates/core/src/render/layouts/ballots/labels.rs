@@ -6,7 +6,7 @@ use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Bounds, Layout};
 use crate::render::parts::pen::Pen;
 use crate::render::parts::tally;
-use crate::session::showing::scene::{MessageEnd, NodeScene, Scene};
+use crate::scene::{MessageEnd, NodeScene, Scene};
 use quorarium_engine::protocol::epoch::Epoch;
 use quorarium_engine::protocol::inspect::{Glyph, NodeView};
 use quorarium_engine::translation::{lookup, tr};

@@ -1,7 +1,7 @@
 //! Which ballots the table shows, and what each acceptor did with them.
 
 use crate::render::parts::node::latest_view;
-use crate::session::showing::scene::{MessageEnd, MessageScene, Scene};
+use crate::scene::{MessageEnd, MessageScene, Scene};
 use quorarium_engine::protocol::headline::CountKind;
 use quorarium_engine::protocol::inspect::{
     BallotCell, BallotRow, LogCell, ProposalView, RequestStatus,

@@ -8,7 +8,7 @@ use crate::render::parts::node::is_long;
 use crate::render::parts::pen::row_name_style;
 use crate::render::parts::tally;
 use crate::render::{Frame, Point};
-use crate::session::showing::scene::Scene;
+use crate::scene::Scene;
 
 /// The space for the ballot numbers above the rows, and for the verdicts below them.
 pub const HEAD: i32 = 280;

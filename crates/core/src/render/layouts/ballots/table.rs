@@ -12,7 +12,7 @@ use crate::render::parts::rows::memory_tag;
 use crate::render::parts::target::Target;
 use crate::render::parts::{sign, tally};
 use crate::render::{Form, Point, Shape};
-use crate::session::showing::scene::Scene;
+use crate::scene::Scene;
 use quorarium_engine::protocol::inspect::{BallotCell, BallotRow, LogCell};
 use quorarium_engine::protocol::sort::sort_by_number;
 use quorarium_engine::translation::tr;

@@ -6,8 +6,8 @@ use super::outcome::{Outcome, outcome, shown};
 use crate::render::Frame;
 use crate::render::parts::layout::{Beside, Layout};
 use crate::render::parts::sign::Sign;
+use crate::scene::Scene;
 use crate::session::opening::open::open_within;
-use crate::session::showing::scene::Scene;
 
 fn scene(script: &str) -> Scene {
     open_within(script, None).unwrap().session.scene()

@@ -5,7 +5,7 @@
 use super::of;
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Rows, count};
-use crate::session::showing::scene::{NodeScene, Scene};
+use crate::scene::{NodeScene, Scene};
 use quorarium_engine::protocol::headline::{Count, CountKind};
 use quorarium_engine::protocol::inspect::Signatures;
 

@@ -7,7 +7,7 @@ use crate::render::parts::node::shortened;
 use crate::render::parts::viewpoint::Seen;
 use crate::render::parts::{count, tally};
 use crate::render::{Anchor, Form, Point, Shape};
-use crate::session::showing::scene::Scene;
+use crate::scene::Scene;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::headline::Count;
 use quorarium_engine::translation::tr;

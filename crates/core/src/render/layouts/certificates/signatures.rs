@@ -3,7 +3,7 @@
 use super::columns::Column;
 use crate::render::parts::sign::initial;
 use crate::render::{Anchor, Form, Length, Point, Shape};
-use crate::session::showing::scene::Scene;
+use crate::scene::Scene;
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::inspect::Signatures;
 use quorarium_engine::translation::tr;

@@ -5,9 +5,9 @@ use crate::render::parts::layout::{Beside, Bounds, Layout, Port, count, tenths};
 use crate::render::parts::node::is_long;
 use crate::render::parts::tally;
 use crate::render::{Frame, Point};
+use crate::scene::Scene;
 use crate::services::etcd::kubernetes::{API_SERVER, COMPONENTS, KUBECTL};
 use crate::services::etcd::view::View;
-use crate::session::showing::scene::Scene;
 use quorarium_engine::protocol::service::Program;
 
 /// The heights of the tally as a column and as a line.

@@ -10,7 +10,7 @@ use crate::render::parts::message;
 use crate::render::parts::room::around;
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::scenario::picture_parts::Part;
-use crate::session::showing::scene::MessageScene;
+use crate::scene::MessageScene;
 use quorarium_engine::translation::displayed;
 
 /// The longest detail that the card of a stop's subject shows, in characters.

@@ -6,8 +6,8 @@ use crate::render::parts::layout::{Bounds, count, tenths};
 use crate::render::parts::target::Target;
 use crate::render::{Anchor, Form, Length, Point, Shape};
 use crate::scenario::picture_parts::Part;
-use crate::session::showing::plain_contents::Caller;
-use crate::session::showing::scene::MessageEnd;
+use crate::scene::MessageEnd;
+use crate::scene::plain_contents::Caller;
 use quorarium_engine::translation::tr;
 
 pub(super) fn is_person(plan: &Plan, caller: &Caller) -> bool {

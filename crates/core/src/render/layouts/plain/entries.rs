@@ -2,8 +2,8 @@
 
 use super::words::{Boxed, Type, is_numbered, named};
 use crate::scenario::picture_parts::Part;
-use crate::session::showing::consequences::Mark;
-use crate::session::showing::scene::{ClientScene, NodeScene, Scene};
+use crate::scene::consequences::Mark;
+use crate::scene::{ClientScene, NodeScene, Scene};
 use quorarium_engine::protocol::command::{CommandKind, written};
 use quorarium_engine::protocol::inspect::LogCell;
 use quorarium_engine::protocol::profile::Picture;

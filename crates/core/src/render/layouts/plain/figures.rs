@@ -13,7 +13,7 @@ use crate::render::parts::sign::{self, Sign};
 use crate::render::parts::viewpoint::StageParams;
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::scenario::picture_parts::Part;
-use crate::session::showing::scene::{NodeScene, Scene};
+use crate::scene::{NodeScene, Scene};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::epoch::Epoch;
 use quorarium_engine::protocol::inspect::Glyph;

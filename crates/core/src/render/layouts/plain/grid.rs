@@ -10,8 +10,8 @@ use crate::render::parts::layout::{Bounds, count};
 use crate::render::parts::tally;
 use crate::render::{Anchor, Point, Shape};
 use crate::scenario::picture_parts::Part;
-use crate::session::showing::decided::cell_at;
-use crate::session::showing::scene::{NodeScene, Scene};
+use crate::scene::decided::cell_at;
+use crate::scene::{NodeScene, Scene};
 use quorarium_engine::protocol::inspect::LogCell;
 
 /// The space between two entries.

@@ -1,8 +1,8 @@
 //! Finds the nodes that a headline names, so that each name can look like its node.
 
 use super::figures::look;
-use crate::session::showing::plain_contents::NodeMark;
-use crate::session::showing::scene::Scene;
+use crate::scene::Scene;
+use crate::scene::plain_contents::NodeMark;
 use quorarium_engine::protocol::inspect::Glyph;
 use std::ops::Range;
 

@@ -10,7 +10,7 @@ use crate::render::parts::message::Flights;
 use crate::render::parts::target::Target;
 use crate::render::{Form, Length, Point, Shape};
 use crate::scenario::picture_parts::Part;
-use crate::session::showing::scene::{MessageEnd, MessageScene};
+use crate::scene::{MessageEnd, MessageScene};
 use quorarium_engine::protocol::inspect::LogCell;
 use quorarium_engine::protocol::profile::Picture;
 use quorarium_engine::protocol::time::Micros;

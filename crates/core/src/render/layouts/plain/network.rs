@@ -8,7 +8,7 @@ use crate::render::parts::partition::distance;
 use crate::render::parts::{links, node};
 use crate::render::{Form, Point, Shape};
 use crate::scenario::picture_parts::Part;
-use crate::session::showing::scene::{MessageEnd, Scene};
+use crate::scene::{MessageEnd, Scene};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::inspect::Glyph;
 use quorarium_engine::protocol::profile::Picture;

@@ -12,9 +12,9 @@ use crate::render::parts::node;
 use crate::render::parts::room::{Room, around};
 use crate::render::{Frame, Point};
 use crate::scenario::picture_parts::Part;
-use crate::session::showing::plain_contents::{Caller, PlainContents};
-use crate::session::showing::plain_settings::PlainSettings;
-use crate::session::showing::scene::{MessageEnd, NodeScene, Scene};
+use crate::scene::plain_contents::{Caller, PlainContents};
+use crate::scene::plain_settings::PlainSettings;
+use crate::scene::{MessageEnd, NodeScene, Scene};
 
 /// The width in pixels below which a picture is laid out for a phone.
 pub(super) const NARROW: u32 = 480;

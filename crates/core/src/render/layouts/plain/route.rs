@@ -3,7 +3,7 @@
 use super::plan::{Arrangement, GAP, Plan};
 use crate::render::parts::layout::{Bounds, along, length};
 use crate::render::{Form, Point};
-use crate::session::showing::scene::{MessageEnd, MessageScene};
+use crate::scene::{MessageEnd, MessageScene};
 
 /// A cubic Bézier curve.
 #[derive(Clone, Copy)]

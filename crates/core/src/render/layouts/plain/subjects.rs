@@ -20,10 +20,10 @@ use super::route::Route;
 use crate::render::Shape;
 use crate::render::parts::layout::{Bounds, tenths};
 use crate::scenario::picture_parts::Part;
+use crate::scene::{MessageEnd, MessageScene, Scene};
 use crate::services::copies::Copies;
 use crate::services::etcd;
 use crate::session::Session;
-use crate::session::showing::scene::{MessageEnd, MessageScene, Scene};
 use quorarium_engine::protocol::deferred::Deferred;
 use quorarium_engine::protocol::time::Micros;
 

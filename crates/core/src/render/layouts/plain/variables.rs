@@ -7,7 +7,7 @@ use crate::render::parts::gauges;
 use crate::render::parts::layout::Bounds;
 use crate::render::{Anchor, Point, Shape};
 use crate::scenario::picture_parts::Part;
-use crate::session::showing::scene::{NodeScene, Scene};
+use crate::scene::{NodeScene, Scene};
 use quorarium_engine::protocol::command::written;
 use quorarium_engine::protocol::profile::Picture;
 use quorarium_engine::protocol::value::Value;

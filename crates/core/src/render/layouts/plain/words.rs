@@ -4,7 +4,7 @@ use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Bounds, count};
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::scenario::picture_parts::Part;
-use crate::session::showing::scene::{NodeScene, Scene};
+use crate::scene::{NodeScene, Scene};
 use crate::text::direction::directed;
 use quorarium_engine::protocol::command::{CommandKind, written};
 use quorarium_engine::protocol::epoch::Epoch;

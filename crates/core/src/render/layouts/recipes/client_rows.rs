@@ -7,9 +7,9 @@ use crate::render::parts::font::Font;
 use crate::render::parts::layout::Bounds;
 use crate::render::parts::pen::Pen;
 use crate::render::parts::sign::PADLOCK;
+use crate::scene::Scene;
 use crate::services::recipe::Lock;
 use crate::services::recipe::view::{Column, Session};
-use crate::session::showing::scene::Scene;
 use quorarium_engine::protocol::time::Micros;
 use quorarium_engine::translation::tr;
 

@@ -9,9 +9,9 @@ use crate::render::parts::layout::{Bounds, count};
 use crate::render::parts::node;
 use crate::render::parts::pen::Pen;
 use crate::render::parts::target::Target;
+use crate::scene::Scene;
 use crate::services::recipe::view::{Column, Node, Replica, View};
 use crate::services::recipe::{Kind, Token};
-use crate::session::showing::scene::Scene;
 use quorarium_engine::protocol::profile::Picture;
 use quorarium_engine::translation::{lookup, tr};
 

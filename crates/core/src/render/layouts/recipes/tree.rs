@@ -5,8 +5,8 @@ use crate::render::parts::font::Font;
 use crate::render::parts::layout::Bounds;
 use crate::render::parts::pen::Pen;
 use crate::render::parts::target::Target;
+use crate::scene::Scene;
 use crate::services::recipe::view::Node;
-use crate::session::showing::scene::Scene;
 use quorarium_engine::translation::tr;
 
 const EYE: &str = "M0 0q5-6 10 0q-5 6-10 0M5 0h.1";

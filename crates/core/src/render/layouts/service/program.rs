@@ -9,7 +9,7 @@ use crate::render::parts::node::{self, Attention};
 use crate::render::parts::selection::{self, Mark};
 use crate::render::parts::target::Target;
 use crate::render::{Anchor, Form, Point, Shape};
-use crate::session::showing::scene::{MessageEnd, Scene};
+use crate::scene::{MessageEnd, Scene};
 use quorarium_engine::protocol::cluster::NodeId;
 
 fn has_message(scene: &Scene, ends: &[usize]) -> bool {

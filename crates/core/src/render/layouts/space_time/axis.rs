@@ -3,7 +3,7 @@
 use super::Diagram;
 use super::lanes::Lanes;
 use crate::render::{Anchor, Form, Point, Shape};
-use crate::session::showing::space_time::SpaceTime;
+use crate::scene::space_time::SpaceTime;
 use quorarium_engine::protocol::sort::sort_by_number;
 use quorarium_engine::protocol::time::Micros;
 use quorarium_engine::translation::tr;

@@ -9,9 +9,9 @@ use super::arrows::{self, Arrow, Fate, Tick};
 use super::axis::{Axis, Ruler};
 use super::lanes::Lanes;
 use crate::render::{Form, Point, Shape};
-use crate::session::showing::scene::MessageEnd;
-use crate::session::showing::space_time::rounds::Column;
-use crate::session::showing::space_time::{LaneEvent, MessagePath};
+use crate::scene::MessageEnd;
+use crate::scene::space_time::rounds::Column;
+use crate::scene::space_time::{LaneEvent, MessagePath};
 
 /// How far an arrow leans if it has no duration, or none yet.
 const LEAN: i32 = 260;

@@ -6,9 +6,9 @@ use crate::render::parts::layout::Bounds;
 use crate::render::parts::node::shortened;
 use crate::render::parts::target::Target;
 use crate::render::{Anchor, Form, Point, Shape};
-use crate::session::showing::scene::MessageEnd;
-use crate::session::showing::space_time::MessagePath;
-use crate::session::showing::space_time::rounds::{Broadcast, Column};
+use crate::scene::MessageEnd;
+use crate::scene::space_time::MessagePath;
+use crate::scene::space_time::rounds::{Broadcast, Column};
 use quorarium_engine::translation::tr;
 
 /// The most letters of a label.

@@ -8,9 +8,9 @@ use crate::render::parts::key::{self, Key, Sample};
 use crate::render::parts::layout::tenths;
 use crate::render::parts::sign::Sign;
 use crate::render::{Anchor, Form, Point, Shape};
-use crate::session::showing::scene::MessageEnd;
-use crate::session::showing::space_time::QuorumMark;
-use crate::session::showing::space_time::rounds::Column;
+use crate::scene::MessageEnd;
+use crate::scene::space_time::QuorumMark;
+use crate::scene::space_time::rounds::Column;
 use quorarium_engine::translation::tr;
 
 /// The width of a sample arrow.

@@ -10,7 +10,7 @@ use crate::render::layouts::transaction::TRANSACTION;
 use crate::render::layouts::{etcd, recipes};
 use crate::render::parts::target::Target;
 use crate::render::{Frame, Shape};
-use crate::session::showing::scene::Scene;
+use crate::scene::Scene;
 use quorarium_engine::protocol::deferred::Deferred;
 use quorarium_engine::protocols::{Missing, ProtocolEntry};
 use quorarium_engine::translation::lookup;

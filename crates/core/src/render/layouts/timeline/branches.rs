@@ -5,8 +5,8 @@ use super::{LEADERS_TOP, Target};
 use crate::render::parts::font::Font;
 use crate::render::parts::node::shortened;
 use crate::render::{Anchor, Form, Length, Point, Shape, px};
+use crate::scene::BranchSummary;
 use crate::session::running::branch_name::shown_name;
-use crate::session::showing::scene::BranchSummary;
 use quorarium_engine::protocol::sort::sort_by_number;
 use quorarium_engine::translation::tr;
 

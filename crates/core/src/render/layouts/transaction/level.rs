@@ -5,7 +5,7 @@ use crate::render::Point;
 use crate::render::parts::docks::{Dock, Docks};
 use crate::render::parts::layout::{AROUND, Bounds, Layout, count, length, outer_radius};
 use crate::render::parts::table::has_logs;
-use crate::session::showing::scene::Scene;
+use crate::scene::Scene;
 
 /// The least and the greatest radius of a node.
 const SMALLEST: i32 = 130;

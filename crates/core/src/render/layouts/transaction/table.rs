@@ -10,7 +10,7 @@ use crate::render::parts::rows::{self, tray};
 use crate::render::parts::sign::PADLOCK;
 use crate::render::parts::viewpoint::Seen;
 use crate::render::{Anchor, Form, Point, Shape};
-use crate::session::showing::scene::{NodeScene, Scene};
+use crate::scene::{NodeScene, Scene};
 use quorarium_engine::protocol::command::written;
 use quorarium_engine::protocol::inspect::LogCell;
 use quorarium_engine::protocol::transaction::ParticipantView;

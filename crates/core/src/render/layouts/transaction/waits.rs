@@ -3,7 +3,7 @@
 use super::participant;
 use crate::render::parts::layout::{Layout, along, count};
 use crate::render::{Form, Point, Shape};
-use crate::session::showing::scene::{NodeScene, Scene};
+use crate::scene::{NodeScene, Scene};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::translation::tr;
 

@@ -10,7 +10,7 @@ use crate::render::parts::rows::pointers::{matched_mark, next_mark};
 use crate::render::parts::sign::Sign;
 use crate::render::parts::{links, rivals, rows};
 use crate::render::{Form, Length, Point, Shape};
-use crate::session::showing::scene::Scene;
+use crate::scene::Scene;
 use quorarium_engine::protocol::profile::Picture;
 use quorarium_engine::protocol::timers::TimerKind;
 use quorarium_engine::translation::{lookup, tr};

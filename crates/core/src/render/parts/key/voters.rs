@@ -2,8 +2,8 @@
 
 use super::{Key, Sample};
 use crate::render::{Form, Point, Shape};
-use crate::session::showing::configurations::Outline;
-use crate::session::showing::scene::Scene;
+use crate::scene::Scene;
+use crate::scene::configurations::Outline;
 
 /// The size of an outline's sample in the key.
 const SAMPLE: (i32, i32) = (160, 120);

@@ -1,8 +1,8 @@
 //! Simplifies the messages of the start page's picture, which is for people who know no protocol yet.
 
 use crate::render::parts::layout::Layout;
+use crate::scene::MessageEnd;
 use crate::session::pacing::traffic::Trip;
-use crate::session::showing::scene::MessageEnd;
 use std::borrow::Cow;
 
 /// The messages to draw. A calm picture has only those between nodes, and each has only its short name.

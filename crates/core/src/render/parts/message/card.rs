@@ -8,7 +8,7 @@ use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Bounds, Layout};
 use crate::render::parts::target::Target;
 use crate::render::{Anchor, Form, Point, Shape};
-use crate::session::showing::scene::{MessageEnd, MessageScene, Scene};
+use crate::scene::{MessageEnd, MessageScene, Scene};
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::sort::sort_by_number;
 use quorarium_engine::translation::tr;

@@ -1,7 +1,7 @@
 //! Calms a picture whose network the reader has made so slow that the messages of several terms are in flight together.
 
 use super::Shown;
-use crate::session::showing::scene::{MessageScene, Scene};
+use crate::scene::{MessageScene, Scene};
 use quorarium_engine::protocol::time::Micros;
 
 /// More messages than this are a crowd.

@@ -4,7 +4,7 @@ use super::{Rank, Shown};
 use crate::render::parts::client::client_position;
 use crate::render::parts::layout::{Layout, along, length};
 use crate::render::{Point, Shape};
-use crate::session::showing::scene::{MessageEnd, MessageScene, Scene};
+use crate::scene::{MessageEnd, MessageScene, Scene};
 use quorarium_engine::protocol::profile::Picture;
 
 /// The distance from a client's center to the start of its messages.

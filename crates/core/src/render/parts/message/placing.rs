@@ -9,7 +9,7 @@ use crate::render::parts::layout::{Bounds, Layout, along, length};
 use crate::render::parts::room::Room;
 use crate::render::parts::target::Target;
 use crate::render::{Point, Shape};
-use crate::session::showing::scene::{MessageEnd, MessageScene, Scene};
+use crate::scene::{MessageEnd, MessageScene, Scene};
 use quorarium_engine::protocol::sort::sort_by_number;
 
 /// The space that a token keeps around itself, and how much further its tip reaches.

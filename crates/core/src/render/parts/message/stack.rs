@@ -1,7 +1,7 @@
 //! Decides which messages share a token: those that are at the same place on the same link.
 
 use super::{Rank, Shown};
-use crate::session::showing::scene::Scene;
+use crate::scene::Scene;
 use quorarium_engine::protocol::sort::sort_by_number;
 
 /// The most tokens on one link in one direction. Under load, further messages join the last token.

@@ -12,7 +12,7 @@ use crate::render::parts::selection::{self, Mark};
 use crate::render::parts::sign;
 use crate::render::parts::target::Target;
 use crate::render::{Anchor, Form, Length, Point, Shape};
-use crate::session::showing::scene::{MessageScene, Scene};
+use crate::scene::{MessageScene, Scene};
 use quorarium_engine::protocol::command::written;
 use quorarium_engine::protocol::inspect::LogCell;
 

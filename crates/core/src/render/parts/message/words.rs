@@ -3,7 +3,7 @@
 use super::Shown;
 use crate::render::parts::node::shortened;
 use crate::render::{Form, Shape};
-use crate::session::showing::scene::{MessageScene, Scene};
+use crate::scene::{MessageScene, Scene};
 use quorarium_engine::protocol::epoch::Epoch;
 use quorarium_engine::translation::tr;
 

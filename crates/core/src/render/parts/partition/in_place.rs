@@ -8,8 +8,8 @@ use crate::render::parts::layout::{Beside, Bounds, Layout, count};
 use crate::render::parts::node;
 use crate::render::parts::room::Room;
 use crate::render::{Anchor, Point, Shape};
-use crate::session::showing::partition::Side;
-use crate::session::showing::scene::Scene;
+use crate::scene::Scene;
+use crate::scene::partition::Side;
 
 /// The height of a line of a label, its baseline, and the space around a label's lines.
 const LINE: i32 = 150;

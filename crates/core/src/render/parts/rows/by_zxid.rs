@@ -3,9 +3,9 @@
 
 use super::columns::SHOWN;
 use super::{buffered, cell_of, log};
-use crate::session::showing::consequences::Mark;
-use crate::session::showing::decided::cell_at;
-use crate::session::showing::scene::{NodeScene, Scene};
+use crate::scene::consequences::Mark;
+use crate::scene::decided::cell_at;
+use crate::scene::{NodeScene, Scene};
 use quorarium_engine::protocol::command::Origin;
 use quorarium_engine::protocol::inspect::{LogCell, NodeView};
 use quorarium_engine::protocol::sort::sort_by_number;

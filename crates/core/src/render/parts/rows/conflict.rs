@@ -1,8 +1,8 @@
 //! Finds the entries that break an invariant, because the logs disagree about them.
 
 use super::cell_of;
-use crate::session::showing::decided::cell_at;
-use crate::session::showing::scene::Scene;
+use crate::scene::Scene;
+use crate::scene::decided::cell_at;
 use quorarium_engine::protocol::inspect::LogCell;
 
 /// True if an invariant is violated, and this entry contradicts another one that at least as many

@@ -6,7 +6,7 @@ use crate::render::parts::font::Font;
 use crate::render::parts::node::epoch;
 use crate::render::parts::target::Target;
 use crate::render::{Anchor, Form, Length, Point, Shape};
-use crate::session::showing::scene::{NodeScene, Scene};
+use crate::scene::{NodeScene, Scene};
 use quorarium_engine::protocol::value::Value;
 
 /// The distance from a mark to its words.

@@ -4,8 +4,8 @@
 //! say what happened and when, and never "because".
 
 use super::search::Search;
-use crate::session::showing::consequences::unsafe_quorums;
-use crate::session::showing::rule_titles::rule_title;
+use crate::scene::consequences::unsafe_quorums;
+use crate::scene::rule_titles::rule_title;
 use quorarium_engine::protocol::consequence::Consequence;
 use quorarium_engine::protocol::fact::fill;
 use quorarium_engine::protocol::rule::{Rule, Switch};

@@ -3,8 +3,8 @@
 use super::answer::can_elect;
 use super::trial::{self, Trial};
 use super::{Subject, churn};
+use crate::scene::decided::is_same_entry;
 use crate::services::dialect::Dialect;
-use crate::session::showing::decided::is_same_entry;
 use quorarium_engine::protocol::cluster::{ClientId, NodeId};
 use quorarium_engine::protocol::command::{CallId, Reply};
 use quorarium_engine::protocol::inspect::LogCell;

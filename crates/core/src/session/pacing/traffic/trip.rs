@@ -2,8 +2,8 @@
 //!
 //! Times are in real microseconds at normal speed.
 
+use crate::scene::{MessageEnd, MessageScene, Scene, message_scene};
 use crate::session::pacing::watching::{ARRIVAL_MS, COUNTED_ARRIVAL_MS, TRAVEL_MS};
-use crate::session::showing::scene::{MessageEnd, MessageScene, Scene, message_scene};
 use quorarium_engine::protocol::time::Micros;
 use quorarium_engine::sim::network::Packet;
 use quorarium_engine::sim::world::World;

@@ -18,10 +18,10 @@ use super::{
 use crate::render::parts::layout::{Bounds, count};
 use crate::render::{Anchor, Point, Shape};
 use crate::scenario::picture_parts::Part;
+use crate::scene::plain_contents::Caller;
+use crate::scene::{MessageEnd, MessageScene};
 use crate::services::recipe::Lock;
 use crate::services::recipe::view::Column;
-use crate::session::showing::plain_contents::Caller;
-use crate::session::showing::scene::{MessageEnd, MessageScene};
 use quorarium_engine::protocol::sort::sort_by_number;
 use quorarium_engine::protocol::time::Micros;
 use quorarium_engine::translation::{lookup, tr};

@@ -7,9 +7,9 @@ use crate::render::parts::layout::{Bounds, count};
 use crate::render::parts::node;
 use crate::render::parts::target::Target;
 use crate::render::{Anchor, Point, Shape};
+use crate::scene::plain_contents::Caller;
+use crate::scene::{MessageEnd, Scene};
 use crate::services::recipe::resource;
-use crate::session::showing::plain_contents::Caller;
-use crate::session::showing::scene::{MessageEnd, Scene};
 use quorarium_engine::translation::tr;
 
 /// The most letters of a command that is shown in full. Of a longer one, the verb is enough.

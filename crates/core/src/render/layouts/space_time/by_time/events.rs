@@ -3,7 +3,7 @@
 use crate::render::layouts::space_time::Diagram;
 use crate::render::parts::target::Target;
 use crate::render::{Form, Length, Point, Shape, px};
-use crate::session::showing::space_time::{Appearance, LaneEvent};
+use crate::scene::space_time::{Appearance, LaneEvent};
 use quorarium_engine::protocol::inspect::Glyph;
 use quorarium_engine::sim::event::EventKind;
 use quorarium_engine::translation::tr;

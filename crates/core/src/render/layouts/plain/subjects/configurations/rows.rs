@@ -9,7 +9,7 @@ use super::outline::{DEEPEST, SPINE};
 use crate::render::Point;
 use crate::render::parts::layout::{Bounds, count};
 use crate::render::parts::node;
-use crate::session::showing::configurations::Outline;
+use crate::scene::configurations::Outline;
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::sort::sort_by_number;
 

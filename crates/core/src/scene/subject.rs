@@ -1,6 +1,6 @@
 //! Finds an author's subject or count in a scene, and says why it is not there if it is missing.
 
-use super::scene::{MessageScene, NodeScene, Scene};
+use super::{MessageScene, NodeScene, Scene};
 use crate::scenario::statement::LEADER;
 use crate::scenario::subject::{CountChoice, Counted, Subject, Topic};
 use crate::session::Session;
@@ -27,7 +27,7 @@ impl Session {
     }
 
     /// What is wrong with an `about` line that has just been performed, if anything.
-    pub(in crate::session) fn subject_problem(&self, text: &str) -> Option<String> {
+    pub(crate) fn subject_problem(&self, text: &str) -> Option<String> {
         let here = HistoryPoint::of(self.world());
         let annotations = self.annotations();
         let caption = annotations.iter().rfind(|(at, kind, _)| *at <= here && kind.is_caption());

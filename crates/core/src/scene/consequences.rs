@@ -80,7 +80,7 @@ impl LostWrite {
 }
 
 impl Consequences {
-    pub(in crate::session) fn of(world: &World, news: &News) -> Consequences {
+    pub(crate) fn of(world: &World, news: &News) -> Consequences {
         let record = world.consequences();
         let lost = world.clients().iter().filter_map(|(client, state)| {
             record.lost_in(CallId { client, sequence: state.sequence })?;
@@ -114,7 +114,7 @@ impl Consequences {
     }
 
     /// The index of the entry that the headline is about, if an entry was overwritten.
-    pub(in crate::session) fn overwritten_index(&self) -> Option<u64> {
+    pub(crate) fn overwritten_index(&self) -> Option<u64> {
         match self.marks.last().filter(|_| self.holds_headline)? {
             Mark::Entry { index, .. } => Some(*index),
             Mark::Tag { .. } => None,
@@ -135,7 +135,7 @@ fn too_many_liars(world: &World) -> Option<String> {
 }
 
 /// Names the quorum sizes if they do not intersect.
-pub(in crate::session) fn unsafe_quorums(world: &World) -> Option<String> {
+pub(crate) fn unsafe_quorums(world: &World) -> Option<String> {
     let (sizes, nodes) = (world.cluster().quorums(), world.cluster().acceptors());
     let (election, commit) = (sizes.election(nodes), sizes.commit(nodes));
     if sizes.can_elect_two(nodes) {
@@ -242,10 +242,7 @@ fn listed(items: impl ExactSizeIterator<Item = String>) -> String {
 }
 
 /// What happened, why, and the section of the paper if one applies. A violation is explained by its own step instead.
-pub(in crate::session) fn explain(
-    world: &World,
-    what: &Consequence,
-) -> Option<(String, String, &'static str)> {
+pub(crate) fn explain(world: &World, what: &Consequence) -> Option<(String, String, &'static str)> {
     let deleted = |paths: &[String]| match paths {
         [] => String::new(),
         _ => tr!("This deletes {keys}.", keys = listed(paths.iter().cloned())),

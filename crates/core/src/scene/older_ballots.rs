@@ -1,13 +1,13 @@
 //! The ballots that still matter although a scene's highest ballots do not include them.
 
-use super::scene::NodeScene;
+use super::NodeScene;
 use quorarium_engine::protocol::epoch::Epoch;
 use quorarium_engine::protocol::inspect::BallotRow;
 use quorarium_engine::sim::adversary::chosen;
 use quorarium_engine::sim::world::World;
 
 /// The ballots among the `lower` ones that a node has accepted or learned last, and the first that was chosen.
-pub(in crate::session) fn of(
+pub(crate) fn of(
     world: &World,
     nodes: &[NodeScene],
     highest: &[BallotRow],

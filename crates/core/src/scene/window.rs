@@ -13,7 +13,7 @@ const NEAR: u64 = 8;
 
 /// The end of each log, and the entries near a commit index, a leader's pointer or an overwritten
 /// entry. The window is whole if the logs are short, or if the protocol does not abridge its views.
-pub(in crate::session) fn of(world: &World) -> Window {
+pub(crate) fn of(world: &World) -> Window {
     let only_last = Window::of(Vec::new());
     let mut ends = Vec::new();
     let mut places = Vec::new();

@@ -1,7 +1,7 @@
 //! The settings of a plain picture. They say what to draw, so the drawing never knows whether a lesson or a scenario chose them.
 
 use super::reserved::Reserved;
-use super::scene::{NodeScene, Scene};
+use super::{NodeScene, Scene};
 use crate::scenario::drawing::PictureKind;
 use crate::scenario::picture_parts::{Part, Parts};
 use crate::scenario::subject::Subject;

@@ -1,6 +1,6 @@
 //! What a Byzantine node has falsified in a message, in the few words that fit on its token.
 
-use super::scene::MessageScene;
+use super::MessageScene;
 use quorarium_engine::protocol::command::written;
 use quorarium_engine::protocol::value::Value;
 
@@ -14,7 +14,7 @@ pub struct Falsified {
 }
 
 /// The values in which a message differs from the one that its sender's code has produced.
-pub(in crate::session) fn of(told: &MessageScene, honest: &MessageScene) -> Vec<Falsified> {
+pub(crate) fn of(told: &MessageScene, honest: &MessageScene) -> Vec<Falsified> {
     let mut cells = told.card.cells.iter().zip(&honest.card.cells);
     let entry = cells.find(|(told, honest)| told.label != honest.label);
 

@@ -1,6 +1,6 @@
 //! Says in one sentence what a service's client or component is doing.
 
-use super::scene::Scene;
+use super::Scene;
 use crate::services::etcd::kubernetes;
 use crate::services::recipe::{Command, resource};
 use crate::session::Session;

@@ -5,7 +5,7 @@
 //! If its link is already taken there, it is a retry, and opens a new column.
 
 use super::{Delivery, MessagePath, QuorumMark, SpaceTime, Wording};
-use crate::session::showing::scene::MessageEnd;
+use crate::scene::MessageEnd;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::phases::MessagePhase;
 use quorarium_engine::protocol::sort::sort_by_number;

@@ -1,6 +1,6 @@
 //! The words with which a diagram labels a message.
 
-use crate::session::showing::scene;
+use crate::scene;
 use quorarium_engine::protocol::command::{Reply, written};
 use quorarium_engine::sim::network::{Body, Packet};
 use quorarium_engine::sim::world::World;

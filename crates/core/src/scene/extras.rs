@@ -4,7 +4,7 @@ use super::decided::cell_at;
 use super::partition::QuorumSize;
 use super::plain_contents::PlainContents;
 use super::plain_settings::PlainSettings;
-use super::scene::{NodeScene, Scene, heard};
+use super::{NodeScene, Scene, heard};
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::command::CallId;
 use quorarium_engine::protocol::headline::{Count, CountKind};
@@ -156,7 +156,7 @@ impl Scene {
 }
 
 impl Extras {
-    pub(in crate::session) fn of(
+    pub(crate) fn of(
         world: &World,
         nodes: &[NodeScene],
         needed: QuorumSize,
@@ -193,12 +193,7 @@ impl Extras {
 
     /// Makes the headline's count of an entry a count of the acknowledgments that the leader has received. A new leader may
     /// have too few for an entry that was committed before its time, and then the replicas are counted instead.
-    pub(in crate::session) fn acknowledged(
-        &self,
-        count: Count,
-        world: &World,
-        nodes: &[NodeScene],
-    ) -> Count {
+    pub(crate) fn acknowledged(&self, count: Count, world: &World, nodes: &[NodeScene]) -> Count {
         let Some(index) = count.entry.filter(|_| !count.is_observed) else { return count };
         let is_learned = cell_at(&self.decided, index).is_some_and(|cell| cell.committed);
         if is_learned && count.known.len() < count.needed() {

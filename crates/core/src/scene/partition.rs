@@ -1,6 +1,6 @@
 //! The sides of a network partition, and whether each side has a quorum.
 
-use super::scene::{CodeKind, NodeScene, Scene};
+use super::{CodeKind, NodeScene, Scene};
 use crate::session::Session;
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::inspect::{Glyph, NodeView};

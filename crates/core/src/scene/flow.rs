@@ -1,6 +1,6 @@
 //! Where the uncommitted writes are on their way from the leader to a follower and back, and how fast writes complete.
 
-use super::scene::{MessageEnd, MessageScene, Scene};
+use super::{MessageEnd, MessageScene, Scene};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::options::OptionValue;
 use quorarium_engine::protocol::quorum_sizes::QuorumKind;

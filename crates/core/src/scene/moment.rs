@@ -1,6 +1,6 @@
 //! A scene's key moment, and the tally that goes with its headline.
 
-use super::scene::{MessageScene, Scene, message_scene};
+use super::{MessageScene, Scene, message_scene};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::headline::Count;
 use quorarium_engine::protocol::ranking::Ranking;
@@ -32,7 +32,7 @@ pub struct MomentScene {
 }
 
 impl MomentScene {
-    pub(in crate::session) fn of(world: &World, news: &News) -> Option<MomentScene> {
+    pub(crate) fn of(world: &World, news: &News) -> Option<MomentScene> {
         let moment = news.key_moment()?;
         let is_now = moment.step == world.steps();
         let deciding = world.deciding_message().filter(|_| is_now);
@@ -54,10 +54,7 @@ impl MomentScene {
 
 /// A key moment's count at a later step. Its number stays, while its rows and its checklist follow
 /// the `running` count of the same thing, if there is one.
-pub(in crate::session) fn held<'c>(
-    count: Count,
-    mut running: impl Iterator<Item = &'c Count>,
-) -> Count {
+pub(crate) fn held<'c>(count: Count, mut running: impl Iterator<Item = &'c Count>) -> Count {
     let Some(running) = running.find(|it| it.is_same_as(&count)) else { return count };
     Count {
         late: (running.known | running.late) - count.known,

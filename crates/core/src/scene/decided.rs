@@ -1,6 +1,6 @@
 //! Which entries the cluster has committed or chosen, whatever each node knows about them.
 
-use super::scene::Scene;
+use super::Scene;
 use quorarium_engine::protocol::inspect::{BallotRow, LogCell, Vocabulary};
 use quorarium_engine::protocol::profile::Workload;
 
@@ -10,11 +10,7 @@ pub(crate) fn cell_at(log: &[LogCell], index: u64) -> Option<&LogCell> {
 }
 
 /// True if two cells are replicas of one entry. In Paxos, a value is the same under every ballot.
-pub(in crate::session) fn is_same_entry(
-    vocabulary: &Vocabulary,
-    one: &LogCell,
-    other: &LogCell,
-) -> bool {
+pub(crate) fn is_same_entry(vocabulary: &Vocabulary, one: &LogCell, other: &LogCell) -> bool {
     let is_any = vocabulary.letter.is_empty() || one.number.is_empty();
     (one.index, &one.label) == (other.index, &other.label) && (is_any || one.number == other.number)
 }

@@ -1,7 +1,7 @@
 //! The configurations that a picture outlines. Each node uses the latest one in its own log, so they can differ.
 
+use super::Scene;
 use super::decided::cell_at;
-use super::scene::Scene;
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::command::CommandKind;
 use quorarium_engine::protocol::inspect::{Glyph, LogCell, MemberGroup, MembersView, NodeView};

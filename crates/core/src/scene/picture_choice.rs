@@ -103,7 +103,7 @@ impl Session {
     }
 
     /// Fails for a `picture` line with a part that this cluster cannot have.
-    pub(in crate::session) fn check_picture(&self, line: &Statement) -> Result<(), Diagnostic> {
+    pub(crate) fn check_picture(&self, line: &Statement) -> Result<(), Diagnostic> {
         let choice = line.annotation(AnnotationKind::Picture).map(PictureChoice::parse);
         match choice.and_then(|choice| choice.ok()?.parts.subject()) {
             Some(part) => part.check_available(&self.subject_parts()).map_err(Diagnostic::invalid),

@@ -3,7 +3,7 @@
 
 use super::decided::cell_at;
 use super::flow::Flow;
-use super::scene::{self, ClientScene, MessageEnd, Scene, heard};
+use super::{ClientScene, MessageEnd, Scene, heard};
 use crate::scenario::picture_parts::Part;
 use crate::services::recipe::{self, Lock};
 use crate::session::Session;

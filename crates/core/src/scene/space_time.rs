@@ -5,7 +5,7 @@ mod wording;
 
 pub use wording::Wording;
 
-use super::scene::{self, MessageEnd};
+use super::MessageEnd;
 use quorarium_engine::protocol::cluster::{ClientId, NodeId};
 use quorarium_engine::protocol::command::written;
 use quorarium_engine::protocol::epoch::Epoch;

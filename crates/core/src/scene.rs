@@ -1,14 +1,32 @@
 //! The scene after one step, without any protocol's types: everything that a picture or a table needs.
 
-use super::consequences::Consequences;
-use super::extras::Extras;
-use super::falsified::{self, Falsified};
-use super::moment::{self, MomentScene};
-use super::older_ballots;
-use super::partition::quorum_size;
+mod activity;
+pub(crate) mod configurations;
+pub mod consequences;
+pub(crate) mod decided;
+pub mod extras;
+pub mod falsified;
+pub(crate) mod flow;
+pub mod moment;
+pub(crate) mod older_ballots;
+pub mod partition;
+pub(crate) mod picture_choice;
+pub mod plain_contents;
+pub(crate) mod plain_settings;
+pub(crate) mod reserved;
+pub mod rule_titles;
+pub mod space_time;
+pub(crate) mod subject;
+pub(crate) mod window;
+
 use crate::scenario::statement::{KUBECTL, Statement};
 use crate::scenario::word::Word;
 use crate::services::recipe;
+use consequences::Consequences;
+use extras::Extras;
+use falsified::Falsified;
+use moment::MomentScene;
+use partition::quorum_size;
 use quorarium_engine::protocol::card::Card;
 use quorarium_engine::protocol::cluster::{MemberRole, NodeId};
 use quorarium_engine::protocol::command::{CallId, Reply, written};
@@ -435,7 +453,7 @@ pub fn scene(world: &World, has_changes: bool) -> Scene {
 }
 
 /// Builds the scene of a world with the colors of its run, and with the entries in a window.
-pub(in crate::session) fn scene_with(
+pub(crate) fn scene_with(
     world: &World,
     has_changes: bool,
     palette: Palette,
@@ -581,7 +599,7 @@ fn node_scene(world: &World, node: NodeId, window: &Window) -> NodeScene {
     }
 }
 
-pub(in crate::session) fn message_scene(world: &World, packet: &Packet) -> MessageScene {
+pub(crate) fn message_scene(world: &World, packet: &Packet) -> MessageScene {
     let number = |sequence: u64| Value::Number(i64::try_from(sequence).unwrap_or(i64::MAX));
     let word = |name: &'static str, text: &str| (name, Value::from_text(text));
     let summary = summary(world, &packet.body);
@@ -651,7 +669,7 @@ fn card(world: &World, packet: &Packet, summary: &str) -> Card {
 }
 
 /// The field or two of a message that matter most.
-pub(in crate::session) fn summary(world: &World, body: &Body) -> String {
+pub(crate) fn summary(world: &World, body: &Body) -> String {
     match body {
         Body::Protocol(message) => message.summary(),
         Body::Request { operation, .. } => written(&operation.to_string()),
@@ -664,7 +682,7 @@ pub(in crate::session) fn summary(world: &World, body: &Body) -> String {
 }
 
 /// The sender or the receiver of a message.
-pub(in crate::session) fn end(endpoint: Endpoint) -> MessageEnd {
+pub(crate) fn end(endpoint: Endpoint) -> MessageEnd {
     match endpoint {
         Endpoint::Node(node) => MessageEnd::Node(node.index()),
         Endpoint::Client(client) => MessageEnd::Client(client.to_string()),
@@ -672,7 +690,7 @@ pub(in crate::session) fn end(endpoint: Endpoint) -> MessageEnd {
 }
 
 /// A reply to a client, as a word.
-pub(in crate::session) fn heard(reply: &Reply) -> String {
+pub(crate) fn heard(reply: &Reply) -> String {
     match reply {
         Reply::Done => tr!("done").to_string(),
         Reply::Service(answer) => answer.to_string(),
