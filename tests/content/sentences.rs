@@ -1,9 +1,9 @@
 //! The kinds of awkward sentence that a program can recognize, in every step of the built-in scenarios.
 
 use quorarium_core::catalog;
+use quorarium_core::explain::sources::source_name;
 use quorarium_core::presets::{LECTURES, PRESETS};
 use quorarium_core::scene::consequences::rules_off_label;
-use quorarium_core::session::explaining::sources::source_name;
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_engine::protocol::fact::fill;
 use quorarium_engine::protocol::invariant::title;

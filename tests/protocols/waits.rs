@@ -6,9 +6,9 @@ mod fates;
 mod random;
 mod stuck;
 
+use quorarium_core::explain::why_not::Wait;
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::session::Session;
-use quorarium_core::session::explaining::why_not::Wait;
 use quorarium_engine::protocol::time::Micros;
 
 /// Performs the statements and plays on. Returns true if the wait ends within this many seconds.

@@ -2,8 +2,8 @@
 
 use crate::support::scenarios::open_inline;
 use quorarium_core::catalog::entries;
+use quorarium_core::explain::why_not::{Failures, StallWatch, Subject};
 use quorarium_core::session::Session;
-use quorarium_core::session::explaining::why_not::{Failures, StallWatch, Subject};
 use quorarium_engine::protocol::dials::Dial;
 use quorarium_engine::protocol::time::Micros;
 

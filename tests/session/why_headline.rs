@@ -1,9 +1,9 @@
 //! Why? explains the headline: which step it picks, which sentence comes first, and which causes it lists.
 
 use crate::support::scenarios::open_inline;
+use quorarium_core::explain::why::{About, Why};
 use quorarium_core::presets::{self, PRESETS};
 use quorarium_core::session::Session;
-use quorarium_core::session::explaining::why::{About, Why};
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_engine::sim::event::EventKind;
 

@@ -1,7 +1,6 @@
 //! A run of any protocol, behind one interface for the page, lessons, the command line and JavaScript.
 
 pub mod editing;
-pub mod explaining;
 pub mod exporting;
 pub mod opening;
 pub mod pacing;
@@ -11,10 +10,11 @@ pub mod resolving;
 pub mod running;
 pub mod warnings;
 
+use crate::explain::why;
 use crate::scene::{self, BranchSummary, Scene, space_time, window};
-use explaining::why;
 use past::{command_outcome, cost};
 
+use crate::explain::why::{About, Quorum, Why};
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::drawing::Naming;
@@ -23,7 +23,6 @@ use crate::scenario::phrase::LocalOption;
 use crate::scenario::section::{self, Section};
 use crate::scenario::statement::Statement;
 use crate::scene::space_time::SpaceTime;
-use explaining::why::{About, Quorum, Why};
 use exporting::export;
 use exporting::export::Written;
 use opening::recording::Replay;
@@ -87,7 +86,7 @@ pub struct Session {
     /// The nodes' code or their recording, which ends every exported scenario.
     pub(super) section: Option<Section>,
     /// Set if that section is a recording.
-    replay: Option<Replay>,
+    pub(crate) replay: Option<Replay>,
     /// The reason why no run can lead to the given state.
     impossible_start: Option<Diagnostic>,
     /// The author's display names and groups.

@@ -2,6 +2,7 @@
 
 use super::{COURSE, OTHER, SMALL, file, listed};
 use crate::support::program::{self, quorarium};
+use quorarium_core::explain::why_not::Writer;
 use quorarium_core::lesson::check::check;
 use quorarium_core::lesson::collection::assemble;
 use quorarium_core::lesson::course::{CHALLENGES, Challenge, lessons};
@@ -9,7 +10,6 @@ use quorarium_core::lesson::player::{Player, perform, statements};
 use quorarium_core::lesson::{Block, Control, Do, Lesson};
 use quorarium_core::scenario::parse::parse_statement;
 use quorarium_core::session::Session;
-use quorarium_core::session::explaining::why_not::Writer;
 use std::collections::BTreeSet;
 use std::fs;
 use std::rc::Rc;

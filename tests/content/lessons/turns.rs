@@ -1,5 +1,6 @@
 //! Goals that are played in turns: moves, Undo, the judge, saved work and solutions, and the errors of a `turn` block.
 
+use quorarium_core::explain::why_not::{Span, Wording};
 use quorarium_core::lesson::check::check;
 use quorarium_core::lesson::compile::read;
 use quorarium_core::lesson::passage::Kind;
@@ -8,7 +9,6 @@ use quorarium_core::lesson::reading::Reading;
 use quorarium_core::lesson::solution::Solution;
 use quorarium_core::scenario::parse::parse_statement;
 use quorarium_core::session::Session;
-use quorarium_core::session::explaining::why_not::{Span, Wording};
 use std::rc::Rc;
 
 const LESSON: &str = include_str!("../../data/frozen/own-format9.md");

@@ -3,11 +3,11 @@
 use crate::support::dice::Dice;
 use crate::support::scenarios::{open_inline, try_open};
 use crate::support::sweep;
+use quorarium_core::explain::why_not::{self, WhyNot};
 use quorarium_core::render::marks::emphasis::Emphasis;
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::scenario::subject::Subject;
 use quorarium_core::session::Session;
-use quorarium_core::session::explaining::why_not::{self, WhyNot};
 use quorarium_core::session::opening::setup;
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::headline::{Count, in_words};

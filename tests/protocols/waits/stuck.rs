@@ -2,8 +2,8 @@
 
 use super::{ends, fates};
 use crate::support::scenarios::open_inline;
+use quorarium_core::explain::why_not::{Outlook, StallWatch, Subject, Wait, WhyNot};
 use quorarium_core::session::Session;
-use quorarium_core::session::explaining::why_not::{Outlook, StallWatch, Subject, Wait, WhyNot};
 use quorarium_engine::protocol::cluster::ClientId;
 
 const RAFT: &str = "cluster raft 5; timeout B; run 20ms";

@@ -2,9 +2,9 @@
 
 use super::answer::finding;
 use super::{Comparison, Run, transaction};
+use crate::explain::sources::sources;
 use crate::scenario::phrase::Answer;
 use crate::scene::NodeScene;
-use crate::session::explaining::sources::sources;
 use crate::session::past::cost::Cost;
 use quorarium_engine::protocol::time::Micros;
 use quorarium_engine::sim::trace::TraceLine;

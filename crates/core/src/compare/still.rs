@@ -2,12 +2,12 @@
 
 use super::report::{milliseconds, status};
 use super::{Comparison, Run, picture, timeline};
+use crate::explain::sources::source_name;
 use crate::live::style_sheets;
 use crate::render::Frame;
 use crate::render::parts::layout::Beside;
 use crate::render::parts::viewpoint::StageParams;
 use crate::render::stills::flow::{BODY, Flow, MARGIN, MUTED, SMALL, STRONG, TITLE};
-use crate::session::explaining::sources::source_name;
 use quorarium_engine::protocol::time::Micros;
 use quorarium_engine::translation::{lookup, tr};
 

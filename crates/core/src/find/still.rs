@@ -5,11 +5,11 @@ mod diagram;
 use super::Case;
 use super::counterexample::Counterexample;
 use super::undecided::Undecided;
+use crate::explain::sources::source_name;
 use crate::live::style_sheets;
 use crate::render::Frame;
 use crate::render::charts::undecided;
 use crate::render::stills::flow::{BODY, Flow, MUTED, STRONG, TITLE};
-use crate::session::explaining::sources::source_name;
 use quorarium_engine::model_checker::VALUES;
 use quorarium_engine::translation::{lookup, tr};
 

@@ -7,9 +7,9 @@ mod pages;
 use super::problem::{Node, Operation, Part, Problem};
 use super::{Family, Group, families};
 use crate::PUBLIC_URL;
+use crate::explain::sources::source_name;
 use crate::random::Random;
 use crate::scenario::word::unknown;
-use crate::session::explaining::sources::source_name;
 use serde::Serialize;
 use std::ops::RangeInclusive;
 

@@ -1,11 +1,11 @@
 //! The answer in the Why panel. It is computed only while the reader has asked to see it.
 
 use super::run::LabRun;
+use quorarium_core::explain::why::{About, Quorum, Why};
+use quorarium_core::explain::why_not::{RollCall, Subject, WhyNot};
 use quorarium_core::render::parts::target::Target;
 use quorarium_core::scene::Scene;
 use quorarium_core::session::Session;
-use quorarium_core::session::explaining::why::{About, Quorum, Why};
-use quorarium_core::session::explaining::why_not::{RollCall, Subject, WhyNot};
 use std::rc::Rc;
 
 /// The cached explanation, and the query that it answers.

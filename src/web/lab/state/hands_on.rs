@@ -2,10 +2,10 @@
 
 use super::{LabState, input};
 use crate::web::action::UiAction;
+use quorarium_core::explain::why_not::Wording;
 use quorarium_core::lesson::Control;
 use quorarium_core::render::parts::target::Target;
 use quorarium_core::session::editing::reader::READER;
-use quorarium_core::session::explaining::why_not::Wording;
 use quorarium_core::session::resolving::moves::{Actor, InvitedMove, Move};
 
 #[derive(Default)]

@@ -6,9 +6,9 @@ use super::LabState;
 use super::explained::Question;
 use super::stall_line::Stalls;
 use crate::web::action::Panel;
+use quorarium_core::explain::why::About;
+use quorarium_core::explain::why_not::Subject;
 use quorarium_core::render::parts::target::Target;
-use quorarium_core::session::explaining::why::About;
-use quorarium_core::session::explaining::why_not::Subject;
 
 /// How much an answer may give away.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]

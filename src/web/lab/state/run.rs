@@ -3,11 +3,11 @@
 use super::explained::Explained;
 use super::stall_line::StallLine;
 use super::view_model::{TraceCache, ViewModel};
+use quorarium_core::explain::explanation::Explanation;
 use quorarium_core::render::layouts::stage::{self, Stage};
 use quorarium_core::scene::NodeScene;
 use quorarium_core::scene::consequences::LostWrite;
 use quorarium_core::session::Session;
-use quorarium_core::session::explaining::explanation::Explanation;
 use quorarium_core::session::past::bookmark::{Bookmark, BranchPoint};
 use quorarium_core::session::running::capacity::{LAB_STEPS_MAX, full_notice};
 use quorarium_engine::protocol::profile::Workload;

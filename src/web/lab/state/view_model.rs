@@ -1,7 +1,7 @@
 //! The view model of a step, which is rebuilt whenever the step changes.
 
+use quorarium_core::explain::explanation::Explanation;
 use quorarium_core::scene::{BranchSummary, Scene};
-use quorarium_core::session::explaining::explanation::Explanation;
 use quorarium_core::session::{InvariantStatus, Session};
 use quorarium_engine::protocol::fact::fill;
 use quorarium_engine::protocol::invariant;

@@ -1,11 +1,11 @@
 //! Connects the lab's picture to the code that repeats a roll call in it, which is downloaded with the panels.
 
 use crate::web::lab::state::LabState;
+use quorarium_core::explain::why_not::RollCall;
 use quorarium_core::render::Shape;
 use quorarium_core::render::layouts::roll_call;
 use quorarium_core::render::parts::layout::Layout;
 use quorarium_core::scene::Scene;
-use quorarium_core::session::explaining::why_not::RollCall;
 use std::rc::Rc;
 
 #[derive(Clone, Copy)]

@@ -2,7 +2,7 @@
 
 use crate::web::browser;
 use crate::web::lab::state::LabState;
-use quorarium_core::session::explaining::why::Why;
+use quorarium_core::explain::why::Why;
 use std::rc::Rc;
 use web_sys::Element;
 use yew::NodeRef;

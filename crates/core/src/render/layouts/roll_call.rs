@@ -6,6 +6,7 @@
 mod tests;
 
 use super::ballots;
+use crate::explain::why_not::{Fate, Mark, RollCall, Row};
 use crate::render::marks::emphasis;
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Beside, Bounds, Layout, SMALL, count};
@@ -14,7 +15,6 @@ use crate::render::parts::sign::{self, Sign};
 use crate::render::parts::{links, tally};
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::scene::Scene;
-use crate::session::explaining::why_not::{Fate, Mark, RollCall, Row};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::profile::Picture;
 

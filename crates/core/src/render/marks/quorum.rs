@@ -1,12 +1,12 @@
 //! Draws quorums on the stage: an outline around the nodes of each quorum, and a mark under the nodes in their
 //! intersection.
 
+use crate::explain::why::Quorum;
 use crate::render::parts::key::{Key, Sample};
 use crate::render::parts::layout::{Layout, count, length, tenths};
 use crate::render::{Anchor, Form, Length, Point, Shape, px};
 use crate::scenario::picture_parts::Part;
 use crate::scene::Scene;
-use crate::session::explaining::why::Quorum;
 use quorarium_engine::translation::tr;
 
 /// The distance from a node's outer edge to the first outline, and between consecutive outlines.

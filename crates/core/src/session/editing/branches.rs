@@ -48,7 +48,7 @@ pub(in crate::session) fn renamed(written: &Written, old: &str, new: &str) -> Op
 }
 
 /// The text without the lines of these branches. Returns `None` if the rest would describe another run.
-pub(in crate::session) fn without(written: &Written, deleted: &[String]) -> Option<Written> {
+pub(crate) fn without(written: &Written, deleted: &[String]) -> Option<Written> {
     let mut expected = written.branches.clone();
     expected.retain(|(name, ..)| !deleted.contains(name));
 

@@ -128,7 +128,7 @@ pub(in crate::session) fn too_many_events(now: Micros, most: u64) -> Diagnostic 
 }
 
 /// The cost of checking a condition: one for each comparison, and for each element of a list.
-pub(in crate::session) fn weight(condition: &Condition) -> u64 {
+pub(crate) fn weight(condition: &Condition) -> u64 {
     let of_expression = |expression: &Expr| match expression {
         Expr::Count(condition) => weight(condition),
         Expr::List(items) => items.len() as u64,

@@ -272,7 +272,7 @@ impl Session {
     }
 
     /// Performs an action. An impossible action leaves the session unchanged.
-    pub(in crate::session) fn act(&mut self, action: Action) -> Result<(), Diagnostic> {
+    pub(crate) fn act(&mut self, action: Action) -> Result<(), Diagnostic> {
         let cost = self.event_cost(true);
         if action.is_event() {
             self.check_room()?;

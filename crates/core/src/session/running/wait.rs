@@ -33,7 +33,7 @@ pub(in crate::session) trait EventLoop {
 }
 
 /// A statement that lets time pass, and how far it has come.
-pub(in crate::session) enum Wait {
+pub(crate) enum Wait {
     Steps { done: u32, count: u32 },
     Time { end: Micros },
     Condition { condition: Condition, limit: Micros, end: Micros },

@@ -10,13 +10,13 @@ use crate::web::lab::state::{LabState, open_session};
 use answers::{ACCEPTED, ANSWERS, FORGETFUL, LECTURE};
 use quorarium_core::ask::grid::Column;
 use quorarium_core::ask::search::{Search, Verdict};
+use quorarium_core::explain::why_not::Fate;
 use quorarium_core::find::inquiry::Inquiry;
 use quorarium_core::find::reach::{Answer, Report};
 use quorarium_core::link::Link;
 use quorarium_core::presets::PRESETS;
 use quorarium_core::render::parts::target::Target;
 use quorarium_core::session::editing::reader::SEED;
-use quorarium_core::session::explaining::why_not::Fate;
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_engine::protocols::PROTOCOLS;
 

@@ -2,7 +2,7 @@
 
 use crate::web::lab::state::LabState;
 use quorarium_core::catalog::find_protocol;
-use quorarium_core::session::explaining::sources::source_name;
+use quorarium_core::explain::sources::source_name;
 use quorarium_engine::protocol::design_choice::DesignChoice;
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;

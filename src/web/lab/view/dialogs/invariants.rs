@@ -1,8 +1,8 @@
 //! The Invariants sheet, which describes each invariant and any state that violated it.
 
 use crate::web::lab::state::LabState;
+use quorarium_core::explain::sources::source_name;
 use quorarium_core::session::InvariantStatus;
-use quorarium_core::session::explaining::sources::source_name;
 use quorarium_engine::translation::{lookup, tr};
 use quorarium_engine::wording::without_period;
 use yew::prelude::*;

@@ -3,7 +3,7 @@
 use crate::web::action::EventFilter;
 use crate::web::lab::state::view_model::StepLine;
 use crate::web::widgets::memo::{Memo, memo_keyed};
-use quorarium_core::session::explaining::sources::sources;
+use quorarium_core::explain::sources::sources;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::sim::network::Endpoint;
 use quorarium_engine::sim::trace::{Sentence, TraceLine};

@@ -2,10 +2,10 @@
 
 use crate::web::widgets::memo::{Memo, memo};
 use crate::web::widgets::svg::Picture;
+use quorarium_core::explain::sources::source_name;
 use quorarium_core::render::layouts::ballots;
 use quorarium_core::scene::{NodeScene, Scene};
 use quorarium_core::session::InvariantStatus;
-use quorarium_core::session::explaining::sources::source_name;
 use quorarium_engine::protocol::headline::capitalised;
 use quorarium_engine::protocol::inspect::{BallotCell, BallotRow, Vocabulary};
 use quorarium_engine::sim::world::queries::NodeVariable;

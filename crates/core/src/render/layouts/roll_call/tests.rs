@@ -1,6 +1,7 @@
 //! Tests that every kind of picture repeats a roll call, and agrees with its tally.
 
 use super::*;
+use crate::explain::why_not::Subject;
 use crate::render::Frame;
 use crate::render::layouts::space_time::{self, Arrangement};
 use crate::render::layouts::stage;
@@ -8,7 +9,6 @@ use crate::render::parts::message::Flights;
 use crate::render::parts::viewpoint::{Seen, StageParams};
 use crate::render::test_support::{check_inside, check_keys};
 use crate::session::Session;
-use crate::session::explaining::why_not::Subject;
 use crate::session::opening::open::open_within;
 
 const LAB: Frame = Frame { width: 1_018, height: 438 };

@@ -107,7 +107,7 @@ impl Session {
     }
 
     /// The time until the last change that a reader would care about, and whether there is an election on the way.
-    pub(in crate::session) fn time_to_settle(&self) -> (Micros, bool) {
+    pub(crate) fn time_to_settle(&self) -> (Micros, bool) {
         let ahead = settling::look_ahead(self.world());
         let mut world = self.world().unwatched();
         while world.steps() < ahead.last_change && world.advance(false).is_some() {}

@@ -6,7 +6,7 @@ use super::super::{Fate, roll_call};
 use super::change::Change;
 use super::finding::{Finding, Weight};
 use super::progress::out_of_earshot;
-use crate::session::explaining::why_not::Subject;
+use crate::explain::why_not::Subject;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::consequence::Consequence;
 use quorarium_engine::protocol::headline::in_words;

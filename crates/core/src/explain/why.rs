@@ -83,11 +83,7 @@ pub fn why(history: &History, about: About) -> Option<Why> {
 }
 
 /// Like [`why`]. `blame` is the sentence that blames a violation on the starting state, which only a session knows.
-pub(in crate::session) fn with_blame(
-    history: &History,
-    about: About,
-    blame: Option<&str>,
-) -> Option<Why> {
+pub(crate) fn with_blame(history: &History, about: About, blame: Option<&str>) -> Option<Why> {
     let mut search = Search::new(history);
     let why = match about {
         About::Step(step) => {

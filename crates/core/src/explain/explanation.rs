@@ -147,7 +147,7 @@ fn violation(breach: &Breach) -> String {
 }
 
 /// The step's sentence, its reason and its section. A restart says that the node restarted, whatever the node does next.
-pub(in crate::session) fn main_sentence(line: &TraceLine) -> (&str, &str, &str) {
+pub(crate) fn main_sentence(line: &TraceLine) -> (&str, &str, &str) {
     let (says, why, section) = line.brief();
     let kind = line.event.kind;
     match line.sentences.first().filter(|it| it.what != says) {

@@ -18,9 +18,9 @@ mod remedy;
 mod retries;
 mod roll_call;
 mod staging;
-mod stall;
 mod trial;
 mod wait;
+mod watch;
 mod what_if;
 
 pub use failures::Failures;
@@ -28,8 +28,8 @@ pub use fate::{Fate, Mark};
 pub use probe::Writer;
 pub use remedy::Remedy;
 pub use roll_call::{RollCall, Row};
-pub use stall::{Stall, StallWatch};
 pub use wait::Wait;
+pub use watch::{Stall, StallWatch};
 pub use what_if::{Span, WhatIf, Wording};
 
 use crate::session::Session;

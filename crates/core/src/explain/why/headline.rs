@@ -3,8 +3,8 @@
 use super::Why;
 use super::entry::cell;
 use super::search::Search;
+use crate::explain::explanation::main_sentence;
 use crate::scene::consequences::explain;
-use crate::session::explaining::explanation::main_sentence;
 use quorarium_engine::protocol::consequence::Consequence;
 use quorarium_engine::protocol::fact::fill;
 use quorarium_engine::protocol::headline::{About, HeadlineFacts};
