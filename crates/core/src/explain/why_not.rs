@@ -3,10 +3,10 @@
 //! The past comes from a replay, which follows the messages of one round. The future comes from
 //! trials on copies of the world, so a remedy is offered only if it has worked there.
 
-mod answer;
-mod cause;
+pub(crate) mod answer;
+pub(crate) mod cause;
 mod churn;
-mod client;
+pub(crate) mod client;
 mod dials;
 mod failures;
 mod fate;
@@ -14,15 +14,15 @@ mod fix;
 mod journeys;
 mod losses;
 mod probe;
-mod remedy;
-mod retries;
-mod roll_call;
+pub(crate) mod remedy;
+pub(crate) mod retries;
+pub(crate) mod roll_call;
 mod staging;
-mod trial;
-mod wait;
+pub(crate) mod trial;
+pub(crate) mod wait;
 mod watch;
-mod what_if;
 
+pub use crate::explain::what_if::{Span, WhatIf, Wording};
 pub use failures::Failures;
 pub use fate::{Fate, Mark};
 pub use probe::Writer;
@@ -30,7 +30,6 @@ pub use remedy::Remedy;
 pub use roll_call::{RollCall, Row};
 pub use wait::Wait;
 pub use watch::{Stall, StallWatch};
-pub use what_if::{Span, WhatIf, Wording};
 
 use crate::session::Session;
 use quorarium_engine::protocol::cluster::ClientId;

@@ -18,7 +18,7 @@ use quorarium_engine::sim::world::World;
 use quorarium_engine::translation::{fill as fill_in, lookup, msg, tr};
 
 /// Explains a wait at the present step, without its outlook.
-pub(super) fn of(history: &History, wait: &Wait) -> WhyNot {
+pub(crate) fn of(history: &History, wait: &Wait) -> WhyNot {
     let world = history.world();
     let why = match (wait, wait.round(world)) {
         (Wait::Entry(cell), _) if wait.is_over(world) => plain(wait, replaced(world, cell), None),
@@ -34,7 +34,7 @@ pub(super) fn of(history: &History, wait: &Wait) -> WhyNot {
 }
 
 /// Explains the last election of a node that is no longer a candidate, unless the node won it.
-pub(super) fn lost_election(history: &History, node: NodeId) -> Option<WhyNot> {
+pub(crate) fn lost_election(history: &History, node: NodeId) -> Option<WhyNot> {
     let wait = Wait::Candidate(node);
     let is_own = |step: &u64| {
         history.record(*step).is_some_and(|it| it.node == node.0 && (it.changed || it.by_hand))
@@ -271,13 +271,13 @@ fn after(first: String, mut why: WhyNot) -> WhyNot {
 }
 
 /// False if no election can succeed, so that it does not matter which one is in progress.
-pub(super) fn can_elect(world: &World) -> bool {
+pub(crate) fn can_elect(world: &World) -> bool {
     let best = world.best_candidate();
     best.is_some_and(|node| world.is_electable(node) && world.reaches_quorum(node, Election))
 }
 
 /// The protocol's word for its leader.
-pub(super) fn leader_role(world: &World) -> &'static str {
+pub(crate) fn leader_role(world: &World) -> &'static str {
     lookup(world.protocol().profile().words.leader)
 }
 

@@ -23,7 +23,7 @@ use quorarium_engine::wording::and_list;
 const GAP_WINDOW: u64 = 64;
 
 /// The cause in sentences, each of which appears once.
-pub(super) fn of(
+pub(crate) fn of(
     history: &History,
     wait: &Wait,
     retries: &Retries,
@@ -189,7 +189,7 @@ pub(super) fn without_remedy(world: &World, wait: &Wait) -> &'static str {
     }
 }
 
-pub(super) fn names(world: &World, nodes: NodeSet) -> String {
+pub(crate) fn names(world: &World, nodes: NodeSet) -> String {
     and_list(nodes.iter().map(|node| world.cluster().name(node)))
 }
 

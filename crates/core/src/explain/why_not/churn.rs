@@ -70,7 +70,7 @@ pub(super) fn has_ended(world: &World) -> bool {
     elections_within(world, CALM) == 0 && !lacks_leader(world)
 }
 
-pub(super) fn answer(world: &World) -> String {
+pub(crate) fn answer(world: &World) -> String {
     tr!(
         "No {role} lasts: there were {count} elections in the last {time}.",
         role = leader_role(world),
@@ -80,7 +80,7 @@ pub(super) fn answer(world: &World) -> String {
 }
 
 /// Says why the followers time out, given the timer that fires and the actions that have ended it.
-pub(super) fn cause(world: &World, retries: &Retries, remedy: &[Action]) -> Vec<String> {
+pub(crate) fn cause(world: &World, retries: &Retries, remedy: &[Action]) -> Vec<String> {
     let fired = retries.timeout.as_ref();
     let mut sentences = Vec::new();
     let mut source = None;
@@ -253,7 +253,7 @@ pub(super) fn lengths(
 }
 
 /// An option's value as a sentence gives it.
-pub(super) fn in_prose(value: &OptionValue) -> String {
+pub(crate) fn in_prose(value: &OptionValue) -> String {
     match value {
         OptionValue::Range(range) => range_in_prose(range),
         OptionValue::Length(Some(length)) => length.in_prose(),

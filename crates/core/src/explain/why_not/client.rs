@@ -28,7 +28,7 @@ pub(super) fn can_retry(world: &World, client: ClientId) -> bool {
 }
 
 /// One sentence that says whether a call is pending, committed but unconfirmed, or lost.
-pub(super) fn fate(history: &History, call: CallId) -> String {
+pub(crate) fn fate(history: &History, call: CallId) -> String {
     let world = history.world();
     let Some(state) = world.clients().get(call.client) else { return String::new() };
     let client = call.client;
@@ -112,7 +112,7 @@ fn of_service(world: &World, client: ClientId, command: &str) -> String {
     }
 }
 
-pub(super) fn is_committed(world: &World, call: CallId) -> bool {
+pub(crate) fn is_committed(world: &World, call: CallId) -> bool {
     world.protocol().profile().is_led()
         && world.observer().committed().any(|command| command.call() == Some(call))
 }
@@ -128,7 +128,7 @@ fn messages(world: &World, call: CallId) -> impl Iterator<Item = &Packet> {
 }
 
 /// True if a call's request or its reply is going to arrive.
-pub(super) fn is_in_flight(world: &World, call: CallId) -> bool {
+pub(crate) fn is_in_flight(world: &World, call: CallId) -> bool {
     messages(world, call).any(|packet| !packet.doomed)
 }
 

@@ -225,7 +225,7 @@ pub(super) fn isolated(world: &World) -> Option<NodeId> {
 }
 
 /// The words for one of these actions, as they stand in the middle of a sentence.
-pub(super) fn label(world: &World, action: &Action) -> Option<String> {
+pub(crate) fn label(world: &World, action: &Action) -> Option<String> {
     let name = |node: &NodeId| world.cluster().name(*node);
     Some(match action {
         Action::Restart(node) => tr!("restart {node}", node = name(node)),

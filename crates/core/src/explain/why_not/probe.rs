@@ -128,7 +128,7 @@ impl Session {
     }
 
     /// True if the author has named a client.
-    pub(super) fn is_person(&self, client: ClientId) -> bool {
+    pub(crate) fn is_person(&self, client: ClientId) -> bool {
         self.has_display_name(&client.to_string())
     }
 

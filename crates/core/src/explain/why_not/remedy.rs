@@ -45,7 +45,7 @@ impl Remedy {
 
 /// The remedies for a wait that does not end by itself. One that ends it by losing the write is
 /// offered only if none commits the write.
-pub(super) fn find(world: &World, wait: &Wait, retries: &Retries) -> Vec<Remedy> {
+pub(crate) fn find(world: &World, wait: &Wait, retries: &Retries) -> Vec<Remedy> {
     let search = Search { world, wait, retries, settling: Micros::ZERO, accepts_loss: false };
     let found = search.remedies();
     if !found.is_empty() || !wait.can_fail(world) {

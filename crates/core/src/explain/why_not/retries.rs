@@ -66,7 +66,7 @@ pub(super) enum Pattern {
 
 /// What the next steps of a stalled run show. They repeat the earlier ones, but need no replay.
 #[derive(Debug, Default)]
-pub(super) struct Retries {
+pub(crate) struct Retries {
     /// A timeout of the option that fires most often.
     pub timeout: Option<Timeout>,
     pub pattern: Option<Pattern>,

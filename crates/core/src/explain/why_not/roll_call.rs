@@ -256,7 +256,7 @@ fn row(
 }
 
 /// The reason that a step gives for not helping, with the ID of its rule.
-pub(super) fn reason(
+pub(crate) fn reason(
     history: &History,
     fate: Fate,
     step: Option<u64>,

@@ -8,16 +8,16 @@ use quorarium_engine::sim::event::{Event, EventKind};
 use quorarium_engine::sim::world::World;
 
 /// A wait that lasts this long is a stall.
-pub(super) const PATIENCE: Micros = Micros::from_millis(10_000);
+pub(crate) const PATIENCE: Micros = Micros::from_millis(10_000);
 
 /// A trial also runs at least this many steps, so that long timeouts do not look like a stall.
-pub(super) const STEPS_MIN: u64 = 400;
+pub(crate) const STEPS_MIN: u64 = 400;
 
 /// A wait is also a stall once the nodes have started over this many times, however short their timeouts are.
 const RESTARTS_MAX: usize = 500;
 
 /// A trial gives up after this many steps.
-pub(super) const STEPS_MAX: u64 = 40_000;
+pub(crate) const STEPS_MAX: u64 = 40_000;
 
 /// Routine steps rarely end a wait, so only one in this many is examined.
 const ROUTINE_STEPS: u64 = 64;
@@ -86,7 +86,7 @@ fn can_end(wait: &Wait, world: &World, event: &Event) -> bool {
 }
 
 /// Performs an action as its statement would, and returns false if that is impossible.
-pub(super) fn perform(world: &mut World, action: &Action) -> bool {
+pub(crate) fn perform(world: &mut World, action: &Action) -> bool {
     match *action {
         Action::Retry { client, .. } => {
             let retry = Action::Retry { client, to: world.retry_target(client) };

@@ -38,7 +38,7 @@ pub enum Wait {
 
 impl Wait {
     /// The waits that a healthy cluster would end. One that can block another comes before it.
-    pub(super) fn all(world: &World) -> Vec<Wait> {
+    pub(crate) fn all(world: &World) -> Vec<Wait> {
         let clients = world.clients().iter().filter_map(|(id, _)| Wait::of_client(world, id));
         let churn = churn::goes_on(world).then_some(Wait::StableLeader);
         churn.into_iter().chain(Wait::of_cluster(world)).chain(clients).collect()
@@ -60,7 +60,7 @@ impl Wait {
         [entry.filter(|_| is_open), leader, task].into_iter().flatten()
     }
 
-    pub(super) fn of(world: &World, subject: Subject) -> Option<Wait> {
+    pub(crate) fn of(world: &World, subject: Subject) -> Option<Wait> {
         let node = |index| world.cluster().nodes().nth(index);
         match subject {
             Subject::Headline => Wait::of_headline(world),
@@ -253,7 +253,7 @@ impl Wait {
     }
 
     /// How the wait has ended in a later world.
-    pub(super) fn outcome(&self, end: &World) -> String {
+    pub(crate) fn outcome(&self, end: &World) -> String {
         match self {
             Wait::Entry(cell) => outcome_of_entry(end, cell),
             Wait::Leader | Wait::Candidate(_) => {
@@ -316,21 +316,21 @@ fn ranked_rounds(world: &World, focus: Focus) -> Vec<Round> {
 }
 
 /// The client that runs on a node, in a service.
-pub(super) fn client_at(world: &World, node: NodeId) -> Option<ClientId> {
+pub(crate) fn client_at(world: &World, node: NodeId) -> Option<ClientId> {
     world.clients().iter().map(|(id, _)| id).find(|id| world.cluster().client(*id) == Some(node))
 }
 
-pub(super) fn has_leaders(world: &World) -> bool {
+pub(crate) fn has_leaders(world: &World) -> bool {
     world.protocol().profile().leadership.has_leader
 }
 
-pub(super) fn lacks_leader(world: &World) -> bool {
+pub(crate) fn lacks_leader(world: &World) -> bool {
     has_leaders(world) && working_leader(world).is_none()
 }
 
 /// The latest leader that can exchange messages with a quorum that has not moved past it. An earlier one can have such a quorum
 /// only if the quorums need not intersect.
-pub(super) fn working_leader(world: &World) -> Option<NodeId> {
+pub(crate) fn working_leader(world: &World) -> Option<NodeId> {
     let epoch = |node| world.status(node).map(|it| it.epoch);
     let works = |leader: &NodeId| {
         let followers =
@@ -357,7 +357,7 @@ pub(super) fn cell_at(world: &World, node: NodeId, index: u64) -> Option<LogCell
     view.log.into_iter().find(|cell| cell.index == index)
 }
 
-pub(super) fn has_entry(world: &World, node: NodeId, cell: &LogCell) -> bool {
+pub(crate) fn has_entry(world: &World, node: NodeId, cell: &LogCell) -> bool {
     cell_at(world, node, cell.index).is_some_and(|it| is_same(world, &it, cell))
 }
 
@@ -369,7 +369,7 @@ fn is_in_some_log(world: &World, cell: &LogCell) -> bool {
 }
 
 /// The entry at an index that some node knows, or has known, to be committed.
-pub(super) fn committed_at(world: &World, index: u64) -> Option<LogCell> {
+pub(crate) fn committed_at(world: &World, index: u64) -> Option<LogCell> {
     let decided = world.decided_in(&Window::of(vec![(index, index)])).into_iter();
     let leader = world.leader().into_iter().filter(|it| world.cluster().is_honest(*it));
     let known = leader.filter_map(|node| cell_at(world, node, index));

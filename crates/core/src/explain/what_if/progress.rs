@@ -1,12 +1,12 @@
 //! Whether the cluster still keeps its guarantees, and whether it can still decide anything.
 
-use super::super::answer::{can_elect, leader_role};
-use super::super::retries::Retries;
-use super::super::wait::{Wait, has_leaders, lacks_leader, working_leader};
-use super::super::{Subject, cause, remedy};
 use super::change::Change;
 use super::finding::{Finding, Weight};
 use super::{nodes, proposals};
+use crate::explain::why_not::answer::{can_elect, leader_role};
+use crate::explain::why_not::retries::Retries;
+use crate::explain::why_not::wait::{Wait, has_leaders, lacks_leader, working_leader};
+use crate::explain::why_not::{Subject, cause, remedy};
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::command::in_sentence;
 use quorarium_engine::protocol::consequence::Consequence;

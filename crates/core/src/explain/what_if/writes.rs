@@ -1,13 +1,13 @@
 //! The fate of the writes that were pending, and of the last one that was confirmed, in a protocol with a leader and a log.
 
-use super::super::Subject;
-use super::super::cause::names;
-use super::super::client::{is_committed, is_in_flight};
-use super::super::wait::{committed_at, has_entry, working_leader};
 use super::change::Change;
 use super::finding::{Finding, Weight};
 use super::progress::can_decide;
 use super::{Wording, clients};
+use crate::explain::why_not::Subject;
+use crate::explain::why_not::cause::names;
+use crate::explain::why_not::client::{is_committed, is_in_flight};
+use crate::explain::why_not::wait::{committed_at, has_entry, working_leader};
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::command::{CallId, CommandKind, Operation, Reply, in_sentence};
 use quorarium_engine::protocol::consequence::Consequence;

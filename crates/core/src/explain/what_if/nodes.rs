@@ -1,12 +1,11 @@
 //! What has become of the leader, of the members, and of the nodes that the reader has touched.
 
-use super::super::answer::{self, leader_role};
-use super::super::wait::{has_leaders, working_leader};
-use super::super::{Fate, roll_call};
 use super::change::Change;
 use super::finding::{Finding, Weight};
 use super::progress::out_of_earshot;
-use crate::explain::why_not::Subject;
+use crate::explain::why_not::answer::{self, leader_role};
+use crate::explain::why_not::wait::{has_leaders, working_leader};
+use crate::explain::why_not::{Fate, Subject, roll_call};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::consequence::Consequence;
 use quorarium_engine::protocol::headline::in_words;

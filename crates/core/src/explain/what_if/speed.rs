@@ -1,9 +1,9 @@
 //! What became of the throughput and the latency, under load or in a lesson that shows the latency.
 
-use super::super::wait::working_leader;
 use super::change::Change;
 use super::finding::{Finding, Weight};
 use super::{Span, Wording, settling};
+use crate::explain::why_not::wait::working_leader;
 use crate::scene::flow::Speed;
 use crate::session::Session;
 use quorarium_engine::protocol::time::Micros;

@@ -1,8 +1,8 @@
 //! The request that a what-if sends if nothing else shows the effect of the reader's action.
 
-use super::super::client::is_committed;
 use super::change::Change;
 use super::finding::{Finding, Weight};
+use crate::explain::why_not::client::is_committed;
 use quorarium_engine::protocol::command::{CallId, Reply, in_sentence};
 use quorarium_engine::sim::event::EventKind;
 use quorarium_engine::sim::world::World;

@@ -1,11 +1,11 @@
 //! What has become of the proposals, in a protocol that chooses a single value.
 
-use super::super::Subject;
-use super::super::cause::names;
-use super::super::wait::Wait;
 use super::change::Change;
 use super::finding::{Finding, Weight};
 use super::progress::{can_decide, stalled};
+use crate::explain::why_not::Subject;
+use crate::explain::why_not::cause::names;
+use crate::explain::why_not::wait::Wait;
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::command::in_sentence;
 use quorarium_engine::protocol::headline::{capitalised, in_words};

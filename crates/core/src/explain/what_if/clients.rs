@@ -1,10 +1,10 @@
 //! What the clients see where their writes are not simply entries: in a service, a transaction or a register.
 
-use super::super::Subject;
-use super::super::wait::{Wait, client_at, has_leaders, working_leader};
 use super::change::Change;
 use super::finding::{Finding, Weight};
 use super::progress::can_decide;
+use crate::explain::why_not::Subject;
+use crate::explain::why_not::wait::{Wait, client_at, has_leaders, working_leader};
 use crate::services::recipe;
 use quorarium_engine::protocol::cluster::{ClientId, NodeId};
 use quorarium_engine::protocol::command::{CallId, Operation, Reply, in_sentence};

@@ -1,8 +1,8 @@
 //! What has come of a message that the reader has dropped.
 
-use super::super::wait::{has_leaders, working_leader};
 use super::change::Change;
 use super::finding::{Finding, Weight};
+use crate::explain::why_not::wait::{has_leaders, working_leader};
 use quorarium_engine::sim::event::EventKind;
 use quorarium_engine::translation::tr;
 
