@@ -3,7 +3,7 @@
 use crate::frame_cost::{FASTEST, cost, open, prepare};
 use crate::harness::Browser;
 use crate::page::Page;
-use quorarium_core::explain::why_not::StallWatch;
+use quorarium_core::explain::stall::StallWatch;
 use quorarium_core::session::opening::open::open_scenario;
 use std::time::{Duration, Instant};
 use thirtyfour::prelude::*;

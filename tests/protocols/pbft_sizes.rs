@@ -3,7 +3,7 @@
 use crate::protocols::pbft::pbft;
 use crate::support::scenarios::run_inline;
 use crate::support::sweep;
-use quorarium_core::explain::why_not::Subject;
+use quorarium_core::explain::stall::Subject;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::sim::action::Action;
 use quorarium_engine::sim::swarm::{self, Failure, SwarmOptions};

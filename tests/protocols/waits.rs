@@ -6,7 +6,7 @@ mod fates;
 mod random;
 mod stuck;
 
-use quorarium_core::explain::why_not::Wait;
+use quorarium_core::explain::stall::Wait;
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::session::Session;
 use quorarium_engine::protocol::time::Micros;

@@ -2,7 +2,7 @@
 
 use crate::support::scenarios::open_inline;
 use quorarium_core::catalog::entries;
-use quorarium_core::explain::why_not::{Failures, StallWatch, Subject};
+use quorarium_core::explain::stall::{Failures, StallWatch, Subject};
 use quorarium_core::session::Session;
 use quorarium_engine::protocol::dials::Dial;
 use quorarium_engine::protocol::time::Micros;

@@ -2,6 +2,6 @@
 
 pub mod explanation;
 pub mod sources;
+pub mod stall;
 pub(crate) mod what_if;
 pub mod why;
-pub mod why_not;

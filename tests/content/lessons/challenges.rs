@@ -2,7 +2,7 @@
 
 use super::{COURSE, OTHER, SMALL, file, listed};
 use crate::support::program::{self, quorarium};
-use quorarium_core::explain::why_not::Writer;
+use quorarium_core::explain::stall::Writer;
 use quorarium_core::lesson::check::check;
 use quorarium_core::lesson::collection::assemble;
 use quorarium_core::lesson::course::{CHALLENGES, Challenge, lessons};

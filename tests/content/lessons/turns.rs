@@ -1,6 +1,6 @@
 //! Goals that are played in turns: moves, Undo, the judge, saved work and solutions, and the errors of a `turn` block.
 
-use quorarium_core::explain::why_not::{Span, Wording};
+use quorarium_core::explain::stall::{Span, Wording};
 use quorarium_core::lesson::check::check;
 use quorarium_core::lesson::compile::read;
 use quorarium_core::lesson::passage::Kind;

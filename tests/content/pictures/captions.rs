@@ -5,7 +5,7 @@ use super::plain::words;
 use crate::content::lessons::COURSE;
 use crate::content::lessons::reader::Reader;
 use crate::support::scenarios::{open, open_inline};
-use quorarium_core::explain::why_not::{Span, Wording};
+use quorarium_core::explain::stall::{Span, Wording};
 use quorarium_core::lesson::compile::read;
 use quorarium_core::lesson::player::{ShownBlock, perform};
 use quorarium_core::lesson::prose::plain;

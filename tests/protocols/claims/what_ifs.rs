@@ -10,7 +10,7 @@ use super::runs::visit;
 use crate::support::files::files_below;
 use crate::support::generated;
 use quorarium::web::lab::state::{LabState, fresh_text};
-use quorarium_core::explain::why_not::{Span, WhatIf, Wording};
+use quorarium_core::explain::stall::{Span, WhatIf, Wording};
 use quorarium_core::lesson::course::{Overview, is_core};
 use quorarium_core::lesson::player::{Player, perform};
 use quorarium_core::lesson::reading::Reading;

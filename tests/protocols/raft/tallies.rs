@@ -3,7 +3,7 @@
 use crate::support::dice::Dice;
 use crate::support::scenarios::{open_inline, try_open};
 use crate::support::sweep;
-use quorarium_core::explain::why_not::{self, WhyNot};
+use quorarium_core::explain::stall::{self, WhyNot};
 use quorarium_core::render::marks::emphasis::Emphasis;
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::scenario::subject::Subject;
@@ -205,7 +205,7 @@ fn random_run(seed: u32) -> Option<Covered> {
     ] {
         perform(&mut session, &line);
     }
-    let why = session.why_not(why_not::Subject::Cluster);
+    let why = session.why_not(stall::Subject::Cluster);
     covered.reason = why.is_some_and(|why| check_reason(session.world(), &why));
     Some(covered)
 }

@@ -4,7 +4,7 @@ use super::ends;
 use crate::support::dice::Dice;
 use crate::support::scenarios::{open_inline, try_open};
 use crate::support::sweep;
-use quorarium_core::explain::why_not::{Outlook, Subject, Wait};
+use quorarium_core::explain::stall::{Outlook, Subject, Wait};
 use quorarium_core::scenario::parse::parse_statement;
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::session::Session;

@@ -2,7 +2,7 @@
 
 use super::{ends, fates};
 use crate::support::scenarios::open_inline;
-use quorarium_core::explain::why_not::{Outlook, Remedy, StallWatch, Subject, WhyNot};
+use quorarium_core::explain::stall::{Outlook, Remedy, StallWatch, Subject, WhyNot};
 use quorarium_engine::protocol::cluster::ClientId;
 
 const DUEL: &str = "cluster paxos proposers=2 acceptors=3 learners=1; set latency 1ms; set retry 2.5ms; \

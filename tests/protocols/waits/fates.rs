@@ -1,6 +1,6 @@
 //! Checks a roll call against the world, the tally and the steps that it cites.
 
-use quorarium_core::explain::why_not::{Fate, RollCall, Row};
+use quorarium_core::explain::stall::{Fate, RollCall, Row};
 use quorarium_core::session::Session;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::sim::event::{Event, EventKind};

@@ -3,7 +3,7 @@
 use super::{ends, fates};
 use crate::support::sweep;
 use quorarium_core::catalog;
-use quorarium_core::explain::why_not::{Fate, Mark, Outlook, Row, Subject, Wait, WhyNot};
+use quorarium_core::explain::stall::{Fate, Mark, Outlook, Row, Subject, Wait, WhyNot};
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::session::Session;
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};

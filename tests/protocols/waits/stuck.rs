@@ -2,7 +2,7 @@
 
 use super::{ends, fates};
 use crate::support::scenarios::open_inline;
-use quorarium_core::explain::why_not::{Outlook, StallWatch, Subject, Wait, WhyNot};
+use quorarium_core::explain::stall::{Outlook, StallWatch, Subject, Wait, WhyNot};
 use quorarium_core::session::Session;
 use quorarium_engine::protocol::cluster::ClientId;
 

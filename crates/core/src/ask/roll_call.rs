@@ -2,7 +2,7 @@
 
 use super::question::Predicate;
 use super::search::Search;
-use crate::explain::why_not::{Fate, RollCall, Row};
+use crate::explain::stall::{Fate, RollCall, Row};
 use quorarium_engine::protocol::cluster::NodeSet;
 use quorarium_engine::protocol::headline::{Count, CountKind};
 use quorarium_engine::protocol::quorum_sizes::QuorumKind;

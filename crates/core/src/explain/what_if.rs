@@ -16,9 +16,9 @@ mod settling;
 mod speed;
 mod writes;
 
-use super::why_not::Subject;
-use super::why_not::answer::can_elect;
-use super::why_not::wait::lacks_leader;
+use super::stall::Subject;
+use super::stall::answer::can_elect;
+use super::stall::wait::lacks_leader;
 use crate::session::Session;
 use change::Change;
 use finding::{Finding, Weight};

@@ -9,7 +9,7 @@ use crate::web::lab::view::pinning::{self, Anchor};
 use crate::web::lab::view::stroke::Cut;
 use crate::web::lab::view::stroke::guide::Guide;
 use crate::web::lab::view::{cut_label, tags};
-use quorarium_core::explain::why_not::{Span, WhatIf, Wording};
+use quorarium_core::explain::stall::{Span, WhatIf, Wording};
 use quorarium_core::live::style_sheets;
 use quorarium_core::render::Point;
 use quorarium_core::render::layouts::description::Description;

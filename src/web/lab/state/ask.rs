@@ -17,7 +17,7 @@ use quorarium_core::ask::search::Search;
 use quorarium_core::ask::topics::Topics;
 use quorarium_core::ask::words::list::List;
 use quorarium_core::assist::values::Values;
-use quorarium_core::explain::why_not::RollCall;
+use quorarium_core::explain::stall::RollCall;
 use quorarium_core::find::reach::Bounds;
 use quorarium_core::session::past::bookmark::Bookmark;
 use showing::Shown;

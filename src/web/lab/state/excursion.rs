@@ -9,7 +9,7 @@ pub(crate) mod what_if;
 
 use super::LabState;
 use crate::web::action::UiAction;
-use quorarium_core::explain::why_not::{Span, WhatIf};
+use quorarium_core::explain::stall::{Span, WhatIf};
 use quorarium_core::session::past::bookmark::{Bookmark, BranchPoint};
 use quorarium_core::session::resolving::moves::Move;
 use quorarium_engine::sim::history::HistoryPoint;

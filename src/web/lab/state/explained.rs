@@ -1,8 +1,8 @@
 //! The answer in the Why panel. It is computed only while the reader has asked to see it.
 
 use super::run::LabRun;
+use quorarium_core::explain::stall::{RollCall, Subject, WhyNot};
 use quorarium_core::explain::why::{About, Quorum, Why};
-use quorarium_core::explain::why_not::{RollCall, Subject, WhyNot};
 use quorarium_core::render::parts::target::Target;
 use quorarium_core::scene::Scene;
 use quorarium_core::session::Session;

@@ -2,7 +2,7 @@
 
 use super::{LabState, input};
 use crate::web::action::UiAction;
-use quorarium_core::explain::why_not::Wording;
+use quorarium_core::explain::stall::Wording;
 use quorarium_core::lesson::Control;
 use quorarium_core::render::parts::target::Target;
 use quorarium_core::session::editing::reader::READER;

@@ -6,8 +6,8 @@ use super::LabState;
 use super::explained::Question;
 use super::stall_line::Stalls;
 use crate::web::action::Panel;
+use quorarium_core::explain::stall::Subject;
 use quorarium_core::explain::why::About;
-use quorarium_core::explain::why_not::Subject;
 use quorarium_core::render::parts::target::Target;
 
 /// How much an answer may give away.

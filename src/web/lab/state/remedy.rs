@@ -3,7 +3,7 @@
 use super::LabState;
 use super::inquiry::Help;
 use crate::web::action::Panel;
-use quorarium_core::explain::why_not::Remedy;
+use quorarium_core::explain::stall::Remedy;
 
 impl LabState {
     /// Performs the remedy at an index of the Why panel, or else the one in the stall line.

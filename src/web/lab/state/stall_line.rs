@@ -3,7 +3,7 @@
 use super::LabState;
 use super::inquiry::Help;
 use crate::web::action::UiAction;
-use quorarium_core::explain::why_not::{Failures, Stall, StallWatch};
+use quorarium_core::explain::stall::{Failures, Stall, StallWatch};
 
 /// When a page reports a stall.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

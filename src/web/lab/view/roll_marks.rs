@@ -1,7 +1,7 @@
 //! Connects the lab's picture to the code that repeats a roll call in it, which is downloaded with the panels.
 
 use crate::web::lab::state::LabState;
-use quorarium_core::explain::why_not::RollCall;
+use quorarium_core::explain::stall::RollCall;
 use quorarium_core::render::Shape;
 use quorarium_core::render::layouts::roll_call;
 use quorarium_core::render::parts::layout::Layout;

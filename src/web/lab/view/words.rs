@@ -3,7 +3,7 @@
 use crate::web::icons;
 use crate::web::lab::state::LabState;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::explain::why_not::Stall;
+use quorarium_core::explain::stall::Stall;
 use quorarium_engine::translation::tr;
 use yew::prelude::*;
 

@@ -9,7 +9,7 @@ use crate::web::lab::view::authored::is_history;
 use crate::web::lab::view::client_history::Reveals;
 use crate::web::learn::experiment::experiment;
 use crate::web::learn::figure::Figure;
-use quorarium_core::explain::why_not::Wording;
+use quorarium_core::explain::stall::Wording;
 use quorarium_core::lesson::course::Overview;
 use quorarium_core::lesson::player::{Pending, Player, statements};
 use quorarium_core::lesson::{Control, Detail};

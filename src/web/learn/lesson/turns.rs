@@ -6,7 +6,7 @@ use crate::web::lab::state::input;
 use crate::web::lab::state::sharing::LabTask;
 use crate::web::lab::state::suggestions::repairs;
 use crate::web::pace::Speed;
-use quorarium_core::explain::why_not::Writer;
+use quorarium_core::explain::stall::Writer;
 use quorarium_core::render::parts::target::Target;
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::session::editing::reader::READER;

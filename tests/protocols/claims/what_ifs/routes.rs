@@ -1,7 +1,7 @@
 //! The answers to particular moves, as a teacher would give them.
 
 use super::{Played, Stop, relevance, truth};
-use quorarium_core::explain::why_not::Writer;
+use quorarium_core::explain::stall::Writer;
 use quorarium_engine::protocol::cluster::{ClientId, NodeId};
 use quorarium_engine::protocol::time::Micros;
 

@@ -1,7 +1,7 @@
 //! The two states that a what-if compares, and the run between them.
 
 use super::{Span, Wording};
-use crate::explain::why_not::wait::has_leaders;
+use crate::explain::stall::wait::has_leaders;
 use crate::session::Session;
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::profile::Workload;

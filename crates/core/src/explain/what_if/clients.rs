@@ -3,8 +3,8 @@
 use super::change::Change;
 use super::finding::{Finding, Weight};
 use super::progress::can_decide;
-use crate::explain::why_not::Subject;
-use crate::explain::why_not::wait::{Wait, client_at, has_leaders, working_leader};
+use crate::explain::stall::Subject;
+use crate::explain::stall::wait::{Wait, client_at, has_leaders, working_leader};
 use crate::services::recipe;
 use quorarium_engine::protocol::cluster::{ClientId, NodeId};
 use quorarium_engine::protocol::command::{CallId, Operation, Reply, in_sentence};

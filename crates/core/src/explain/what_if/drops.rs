@@ -2,7 +2,7 @@
 
 use super::change::Change;
 use super::finding::{Finding, Weight};
-use crate::explain::why_not::wait::{has_leaders, working_leader};
+use crate::explain::stall::wait::{has_leaders, working_leader};
 use quorarium_engine::sim::event::EventKind;
 use quorarium_engine::translation::tr;
 

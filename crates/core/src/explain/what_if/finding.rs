@@ -1,7 +1,7 @@
 //! One thing that a what-if can say, and the choice of those that fit on the screen.
 
 use super::WhatIf;
-use crate::explain::why_not::Subject;
+use crate::explain::stall::Subject;
 use quorarium_engine::translation::tr;
 use quorarium_engine::wording::{sentences, without_period};
 

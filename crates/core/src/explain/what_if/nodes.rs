@@ -3,9 +3,9 @@
 use super::change::Change;
 use super::finding::{Finding, Weight};
 use super::progress::out_of_earshot;
-use crate::explain::why_not::answer::{self, leader_role};
-use crate::explain::why_not::wait::{has_leaders, working_leader};
-use crate::explain::why_not::{Fate, Subject, roll_call};
+use crate::explain::stall::answer::{self, leader_role};
+use crate::explain::stall::wait::{has_leaders, working_leader};
+use crate::explain::stall::{Fate, Subject, roll_call};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::consequence::Consequence;
 use quorarium_engine::protocol::headline::in_words;

@@ -2,7 +2,7 @@
 
 use super::change::Change;
 use super::finding::{Finding, Weight};
-use crate::explain::why_not::client::is_committed;
+use crate::explain::stall::client::is_committed;
 use quorarium_engine::protocol::command::{CallId, Reply, in_sentence};
 use quorarium_engine::sim::event::EventKind;
 use quorarium_engine::sim::world::World;

@@ -3,10 +3,10 @@
 use super::change::Change;
 use super::finding::{Finding, Weight};
 use super::{nodes, proposals};
-use crate::explain::why_not::answer::{can_elect, leader_role};
-use crate::explain::why_not::retries::Retries;
-use crate::explain::why_not::wait::{Wait, has_leaders, lacks_leader, working_leader};
-use crate::explain::why_not::{Subject, cause, remedy};
+use crate::explain::stall::answer::{can_elect, leader_role};
+use crate::explain::stall::retries::Retries;
+use crate::explain::stall::wait::{Wait, has_leaders, lacks_leader, working_leader};
+use crate::explain::stall::{Subject, cause, remedy};
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::command::in_sentence;
 use quorarium_engine::protocol::consequence::Consequence;

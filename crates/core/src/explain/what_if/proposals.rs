@@ -3,9 +3,9 @@
 use super::change::Change;
 use super::finding::{Finding, Weight};
 use super::progress::{can_decide, stalled};
-use crate::explain::why_not::Subject;
-use crate::explain::why_not::cause::names;
-use crate::explain::why_not::wait::Wait;
+use crate::explain::stall::Subject;
+use crate::explain::stall::cause::names;
+use crate::explain::stall::wait::Wait;
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::command::in_sentence;
 use quorarium_engine::protocol::headline::{capitalised, in_words};

@@ -1,8 +1,8 @@
 //! Runs a copy of the world ahead, to find the last step that changes something that a reader cares about.
 
 use super::clients::working_server;
-use crate::explain::why_not::trial::{PATIENCE, STEPS_MAX, STEPS_MIN};
-use crate::explain::why_not::wait::{has_leaders, working_leader};
+use crate::explain::stall::trial::{PATIENCE, STEPS_MAX, STEPS_MIN};
+use crate::explain::stall::wait::{has_leaders, working_leader};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::digest::Digest;
 use quorarium_engine::protocol::profile::Workload;

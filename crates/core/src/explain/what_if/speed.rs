@@ -3,7 +3,7 @@
 use super::change::Change;
 use super::finding::{Finding, Weight};
 use super::{Span, Wording, settling};
-use crate::explain::why_not::wait::working_leader;
+use crate::explain::stall::wait::working_leader;
 use crate::scene::flow::Speed;
 use crate::session::Session;
 use quorarium_engine::protocol::time::Micros;

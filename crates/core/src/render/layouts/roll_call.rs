@@ -6,7 +6,7 @@
 mod tests;
 
 use super::ballots;
-use crate::explain::why_not::{Fate, Mark, RollCall, Row};
+use crate::explain::stall::{Fate, Mark, RollCall, Row};
 use crate::render::marks::emphasis;
 use crate::render::parts::font::Font;
 use crate::render::parts::layout::{Beside, Bounds, Layout, SMALL, count};

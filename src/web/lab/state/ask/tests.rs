@@ -10,7 +10,7 @@ use crate::web::lab::state::{LabState, open_session};
 use answers::{ACCEPTED, ANSWERS, FORGETFUL, LECTURE};
 use quorarium_core::ask::grid::Column;
 use quorarium_core::ask::search::{Search, Verdict};
-use quorarium_core::explain::why_not::Fate;
+use quorarium_core::explain::stall::Fate;
 use quorarium_core::find::inquiry::Inquiry;
 use quorarium_core::find::reach::{Answer, Report};
 use quorarium_core::link::Link;

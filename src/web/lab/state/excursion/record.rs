@@ -5,7 +5,7 @@
 
 use super::{Excursion, Trail, Turn};
 use crate::web::lab::state::LabState;
-use quorarium_core::explain::why_not::Span;
+use quorarium_core::explain::stall::Span;
 use quorarium_core::link::Query;
 use quorarium_core::session::past::bookmark::Bookmark;
 use quorarium_engine::sim::history::HistoryPoint;

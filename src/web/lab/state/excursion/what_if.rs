@@ -3,7 +3,7 @@
 use super::{Excursion, Turn};
 use crate::web::action::UiAction;
 use crate::web::lab::state::LabState;
-use quorarium_core::explain::why_not::{WhatIf, Wording};
+use quorarium_core::explain::stall::{WhatIf, Wording};
 use quorarium_core::session::pacing::watching;
 use quorarium_engine::protocol::time::Micros;
 use quorarium_engine::translation::tr;

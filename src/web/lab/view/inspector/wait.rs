@@ -1,7 +1,7 @@
 //! The part of the Why panel that explains a wait: the answer, the roll call and the remedies.
 
 use crate::web::widgets::memo::memo;
-use quorarium_core::explain::why_not::{Fate, Outlook, Remedy, Row, Wait, WhyNot};
+use quorarium_core::explain::stall::{Fate, Outlook, Remedy, Row, Wait, WhyNot};
 use quorarium_core::render::Point;
 use quorarium_core::render::layouts::roll_call;
 use quorarium_engine::translation::tr;

@@ -5,7 +5,7 @@ use crate::web::action::UiAction;
 use crate::web::icons;
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::hands_on::kind;
-use quorarium_core::explain::why_not::Writer;
+use quorarium_core::explain::stall::Writer;
 use quorarium_core::lesson::Control;
 use quorarium_core::render::layouts::description::Description;
 use quorarium_core::render::parts::node::role_name;

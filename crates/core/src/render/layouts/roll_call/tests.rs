@@ -1,7 +1,7 @@
 //! Tests that every kind of picture repeats a roll call, and agrees with its tally.
 
 use super::*;
-use crate::explain::why_not::Subject;
+use crate::explain::stall::Subject;
 use crate::render::Frame;
 use crate::render::layouts::space_time::{self, Arrangement};
 use crate::render::layouts::stage;
