@@ -3,9 +3,9 @@
 use crate::support::scenarios::open;
 use quorarium_core::scenario::drawing::PictureKind;
 use quorarium_core::scenario::picture_parts::Part;
-use quorarium_core::session::editing::picture_form::examples::EXAMPLES;
-use quorarium_core::session::editing::picture_form::{Field, PictureForm};
 use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::story::figure_form::examples::EXAMPLES;
+use quorarium_core::story::figure_form::{Field, PictureForm};
 
 fn form_of(text: &str) -> PictureForm {
     PictureForm::read(text, &open(text)).unwrap()

@@ -1,7 +1,7 @@
 //! Renaming a branch changes only its name in a typed text.
 
-use quorarium_core::session::editing::reader::READER;
 use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::session::typed_line::READER;
 
 const START: &str = "# The old way\ncluster raft 3\ntimeout A\nsettle\nexpect leader = A\n";
 

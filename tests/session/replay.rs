@@ -9,7 +9,7 @@ use quorarium::web::lab::state::sharing::ScenarioText;
 use quorarium::web::lab::state::{LabState, fresh_text, open_session};
 use quorarium_core::link::Link;
 use quorarium_core::scene::Scene;
-use quorarium_core::session::editing::reader::SEED;
+use quorarium_core::session::typed_line::SEED;
 use quorarium_core::{catalog, presets};
 use quorarium_engine::protocol::options::OptionKind;
 use rand::seq::IndexedRandom;

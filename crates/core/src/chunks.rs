@@ -2,7 +2,7 @@
 //! checks of `given` lines.
 
 use crate::scenario::evaluate;
-use crate::session::editing::reader;
+use crate::session::typed_line;
 use quorarium_engine::protocol::deferred::Deferred;
 use quorarium_engine::protocols::{self, Missing};
 
@@ -39,5 +39,5 @@ fn provide() -> Result<(), Missing> {
 pub fn include_parser() {
     protocols::provide_deferred();
     evaluate::provide_deferred();
-    reader::provide_deferred();
+    typed_line::provide_deferred();
 }

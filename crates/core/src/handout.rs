@@ -12,8 +12,8 @@ use crate::live::style_sheets;
 use crate::scenario::subject::Subject;
 use crate::session::Session;
 use crate::session::past::bookmark::Bookmark;
-use crate::session::past::stops::Stop;
-use crate::session::past::story_order::StoryStop;
+use crate::story::order::StoryStop;
+use crate::story::stops::Stop;
 use crate::text::escaped;
 use quorarium_engine::translation::{lookup, tr};
 

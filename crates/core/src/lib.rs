@@ -39,6 +39,7 @@ pub mod session;
 pub mod start_cluster;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod static_pages;
+pub mod story;
 pub mod summaries;
 pub mod text;
 pub mod trace;

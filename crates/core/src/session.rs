@@ -1,6 +1,6 @@
 //! A run of any protocol, behind one interface for the page, lessons, the command line and JavaScript.
 
-pub mod editing;
+pub(crate) mod branch_edits;
 pub mod exporting;
 pub mod opening;
 pub mod pacing;
@@ -8,6 +8,7 @@ pub mod past;
 pub mod reporting;
 pub mod resolving;
 pub mod running;
+pub mod typed_line;
 pub mod warnings;
 
 use crate::explain::why;
@@ -151,7 +152,10 @@ impl Session {
         self.annotations_of(self.context.history.current())
     }
 
-    fn annotations_of(&self, branch: usize) -> Vec<(HistoryPoint, AnnotationKind, &str)> {
+    pub(crate) fn annotations_of(
+        &self,
+        branch: usize,
+    ) -> Vec<(HistoryPoint, AnnotationKind, &str)> {
         let start = self.context.history.branches()[0].begins();
         let in_set_up = self.set_up.lines().filter_map(|line| {
             let (word, text) = line.split_once(' ').unwrap_or((line, ""));

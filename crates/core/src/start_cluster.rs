@@ -9,7 +9,7 @@ use crate::render::parts::viewpoint::{Seen, StageParams};
 use crate::render::{Frame, Shape};
 use crate::scene::Scene;
 use crate::session::Session;
-use crate::session::editing::reader::{SEED, fresh};
+use crate::session::typed_line::{SEED, fresh};
 use quorarium_engine::protocol::command::Operation;
 use quorarium_engine::protocol::time::Micros;
 use quorarium_engine::protocols::ProtocolEntry;

@@ -18,8 +18,8 @@ use quorarium_core::render::stills::{mermaid, still};
 use quorarium_core::scenario::word::unknown;
 use quorarium_core::session::Session;
 use quorarium_core::session::past::bookmark::Bookmark;
-use quorarium_core::session::past::story_order::StoryStop;
 use quorarium_core::session::reporting::runner;
+use quorarium_core::story::order::StoryStop;
 use quorarium_engine::wording::plural;
 
 /// The compression level of a scenario in a link, from 0 to 10.

@@ -28,7 +28,7 @@ use gloo_timers::future::TimeoutFuture;
 use quorarium_core::catalog::find_protocol;
 use quorarium_core::link::Query;
 use quorarium_core::link::route::no_protocol;
-use quorarium_core::session::editing::reader::SEED;
+use quorarium_core::session::typed_line::SEED;
 use quorarium_engine::protocols::ProtocolEntry;
 use quorarium_engine::translation::lookup;
 use yew::prelude::*;

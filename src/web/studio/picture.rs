@@ -8,7 +8,7 @@ use crate::web::widgets::icon::icon;
 use crate::web::{dom_events, icons};
 use quorarium_core::scenario::drawing::PictureKind;
 use quorarium_core::scenario::picture_parts::Part;
-use quorarium_core::session::editing::picture_form::{Field, PictureForm, Row};
+use quorarium_core::story::figure_form::{Field, PictureForm, Row};
 use quorarium_engine::translation::tr;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -25,7 +25,7 @@ use quorarium_core::lesson::exercise::Exercise;
 use quorarium_core::lesson::{DecodeError, Lesson};
 use quorarium_core::link::{Link, Query, quotable};
 use quorarium_core::live::style_sheets;
-use quorarium_core::session::editing::reader::SEED;
+use quorarium_core::session::typed_line::SEED;
 use quorarium_engine::protocols::ProtocolEntry;
 use quorarium_engine::translation::{in_english, lookup, tr};
 use std::rc::Rc;

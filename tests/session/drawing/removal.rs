@@ -2,8 +2,8 @@
 
 use crate::support::scenarios::open;
 use quorarium_core::presets::LECTURES;
-use quorarium_core::session::editing::script::Script;
 use quorarium_core::session::past::bookmark::Bookmark;
+use quorarium_core::story::script::Script;
 
 /// Each caption of a story, with its subject and its picture.
 fn looks(text: &str) -> Vec<String> {

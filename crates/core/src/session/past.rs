@@ -7,6 +7,4 @@ pub mod command_outcome;
 pub mod cost;
 pub(super) mod departure;
 pub mod leadership;
-pub mod stops;
-pub mod story_order;
 pub(crate) mod transitions;

@@ -19,7 +19,7 @@ use quorarium_core::link::ready::READY_LABS;
 use quorarium_core::link::{Link, QUESTION_PARAMETERS, Query, Source, TEXT_MAX};
 use quorarium_core::scenario::drawing::PictureChoice;
 use quorarium_core::scenario::section;
-use quorarium_core::session::editing::reader::SEED;
+use quorarium_core::session::typed_line::SEED;
 use quorarium_engine::translation::tr;
 
 /// The entry points of this chunk.

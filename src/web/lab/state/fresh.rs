@@ -92,8 +92,8 @@ mod tests {
     use super::*;
     use crate::web::lab::state::fresh_text;
     use quorarium_core::link::ready::READY_LABS;
-    use quorarium_core::session::editing::reader::SEED;
     use quorarium_core::session::opening::open::open_scenario;
+    use quorarium_core::session::typed_line::SEED;
 
     fn fresh(text: &str, prepare: fn(&mut LabState)) -> LabState {
         let mut lab = LabState::new(open_scenario(text).unwrap().session);

@@ -25,7 +25,7 @@ use quorarium_core::link::quotable;
 use quorarium_core::live::style_sheets;
 use quorarium_core::scenario::parse::is_history;
 use quorarium_core::session::Session;
-use quorarium_core::session::past::story_order::StoryStop;
+use quorarium_core::story::order::StoryStop;
 use quorarium_engine::sim::history::AnnotationKind;
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;

@@ -9,7 +9,7 @@ use crate::web::pace::Speed;
 use quorarium_core::explain::stall::Writer;
 use quorarium_core::render::parts::target::Target;
 use quorarium_core::scenario::statement::Statement;
-use quorarium_core::session::editing::reader::READER;
+use quorarium_core::session::typed_line::READER;
 use quorarium_engine::translation::tr;
 use quorarium_engine::wording::with_period;
 

@@ -6,8 +6,8 @@ use crate::web::studio::content::section_of;
 use crate::web::studio::picture::{Entry, save_drafts};
 use quorarium_core::link::Link;
 use quorarium_core::link::figure::RestingStop;
-use quorarium_core::session::editing::picture_form::examples::Example;
-use quorarium_core::session::editing::picture_form::{Field, PictureForm};
+use quorarium_core::story::figure_form::examples::Example;
+use quorarium_core::story::figure_form::{Field, PictureForm};
 use quorarium_engine::translation::{lookup, tr};
 
 impl Studio {

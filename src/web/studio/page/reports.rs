@@ -2,7 +2,7 @@
 
 use super::Studio;
 use crate::web::browser::is_from;
-use quorarium_core::session::editing::picture_form::Field;
+use quorarium_core::story::figure_form::Field;
 use serde::Deserialize;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlIFrameElement, MessageEvent, Window};

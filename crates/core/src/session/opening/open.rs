@@ -73,7 +73,7 @@ fn open_leniently(
 pub(in crate::session) type Observer<'a> = &'a mut dyn FnMut(u32, &Statement, &Session);
 
 /// Like [`open_within`], with an observer.
-pub(in crate::session) fn open_observed(
+pub(crate) fn open_observed(
     text: &str,
     steps: Option<u64>,
     observe: Observer,

@@ -84,7 +84,7 @@ impl Context {
     }
 
     /// The world before the first step.
-    pub(in crate::session) fn first_world(&self) -> &World {
+    pub(crate) fn first_world(&self) -> &World {
         self.history.branches()[0].first_world()
     }
 }

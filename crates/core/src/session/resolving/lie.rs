@@ -9,7 +9,7 @@ use quorarium_engine::protocol::lies::{Field, Form};
 use quorarium_engine::sim::action::Lie;
 
 /// The field that a typed name stands for.
-pub(in crate::session) fn field(protocol: &dyn AnyProtocol, name: &Word) -> Option<Field> {
+pub(crate) fn field(protocol: &dyn AnyProtocol, name: &Word) -> Option<Field> {
     let mut fields = protocol.changeable_fields().iter().copied().chain([Field::REPLY]);
     fields.find(|field| folded(field.name) == folded(&name.text))
 }

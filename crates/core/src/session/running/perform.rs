@@ -13,12 +13,12 @@ use crate::scenario::phrase::{
 use crate::scenario::statement::{Place, Statement};
 use crate::scenario::word::{Mode, Switch, Word, check_name, unknown};
 use crate::session::Session;
-use crate::session::editing::reader::READER;
 use crate::session::opening::setup;
 use crate::session::resolving::facts::Context;
 use crate::session::resolving::resolve::node;
 use crate::session::resolving::typed_words::Dictionary;
 use crate::session::resolving::{lie, recovery, resolve, tell};
+use crate::session::typed_line::READER;
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::membership::{AdminRequest, JoinAs};
 use quorarium_engine::protocol::quorum_sizes::QuorumKind;

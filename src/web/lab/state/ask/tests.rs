@@ -16,8 +16,8 @@ use quorarium_core::find::reach::{Answer, Report};
 use quorarium_core::link::Link;
 use quorarium_core::presets::PRESETS;
 use quorarium_core::render::parts::target::Target;
-use quorarium_core::session::editing::reader::SEED;
 use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::session::typed_line::SEED;
 use quorarium_engine::protocols::PROTOCOLS;
 
 /// Three servers of which S2 can still be elected, and S3 cannot.

@@ -6,7 +6,7 @@ use crate::web::lab::state::LabState;
 use crate::web::lab::state::run::LabRun;
 use quorarium_core::scenario::diagnostic::Diagnostic;
 use quorarium_core::scene::BranchSummary;
-use quorarium_core::session::editing::reader::READER;
+use quorarium_core::session::typed_line::READER;
 use quorarium_engine::sim::history::Comparison;
 
 /// How long the Undo button is shown after a deletion, in milliseconds.

@@ -1,7 +1,7 @@
 //! What the Story panel says and offers when the author has acted in the middle of the story.
 
 use crate::web::lab::state::LabState;
-use quorarium_core::session::past::story_order::StoryStop;
+use quorarium_core::story::order::StoryStop;
 use quorarium_engine::translation::tr;
 
 /// A branch that misses some of the stops, and that can become a detour.

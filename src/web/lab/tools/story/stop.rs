@@ -8,8 +8,8 @@ use crate::web::lab::state::story::edits::Command;
 use crate::web::player::Handle;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::{browser, icons};
-use quorarium_core::session::past::stops::Stop;
-use quorarium_core::session::past::story_order::StoryStop;
+use quorarium_core::story::order::StoryStop;
+use quorarium_core::story::stops::Stop;
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 

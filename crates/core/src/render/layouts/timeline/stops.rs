@@ -5,7 +5,7 @@ use super::scale::Scale;
 use crate::render::parts::layout::count;
 use crate::render::parts::node::shortened;
 use crate::render::{Anchor, Form, Length, Point, Shape, px};
-use crate::session::past::stops::Stop;
+use crate::story::stops::Stop;
 use quorarium_engine::translation::{lookup, tr};
 
 /// The height of the row, in pixels. It ends where the lane of the leaders begins.

@@ -3,7 +3,7 @@
 use super::{FRAME_MS, Viewer};
 use crate::web::lab::state::fresh_text;
 use quorarium_core::link::ready::{KUBERNETES, ReadyLab};
-use quorarium_core::session::editing::reader::SEED;
+use quorarium_core::session::typed_line::SEED;
 
 impl Viewer {
     fn from_menu(protocol: &str) -> Viewer {

@@ -1,8 +1,8 @@
 //! The order in which a story goes through the stops of its branches. The editor, the reader and every export follow it.
 
-use super::bookmark::Bookmark;
-use super::stops::{Stop, group};
 use crate::session::Session;
+use crate::session::past::bookmark::Bookmark;
+use crate::story::stops::{Stop, group};
 use quorarium_engine::sim::history::{AnnotationKind, Branch};
 use quorarium_engine::translation::tr;
 

@@ -85,7 +85,7 @@ impl Session {
         })
     }
 
-    pub(super) fn stops_of(&self, branch: usize) -> Vec<Stop<&str>> {
+    pub(crate) fn stops_of(&self, branch: usize) -> Vec<Stop<&str>> {
         group(self.annotations_of(branch).into_iter().map(|(at, kind, text)| (at.step, kind, text)))
     }
 }

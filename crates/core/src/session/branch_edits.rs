@@ -10,7 +10,7 @@ use crate::text::normalize;
 
 /// The text in which a branch has another name. Returns `None` if the text does not have that
 /// branch, or if the new text would describe another run.
-pub(in crate::session) fn renamed(written: &Written, old: &str, new: &str) -> Option<Written> {
+pub(super) fn renamed(written: &Written, old: &str, new: &str) -> Option<Written> {
     let mut expected = written.branches.clone();
     expected.iter_mut().find(|(name, ..)| name == old)?.0 = new.to_string();
 

@@ -13,7 +13,7 @@ use crate::scenario::word::Word;
 use crate::session::Session;
 use crate::session::opening::open::{OpenedScenario, open_observed};
 use crate::session::past::bookmark::Bookmark;
-use crate::session::past::stops::{Stop, group};
+use crate::story::stops::{Stop, group};
 use crate::text::normalize;
 use quorarium_engine::protocol::time::Micros;
 use quorarium_engine::sim::history::{AnnotationKind, HistoryPoint};

@@ -1,7 +1,6 @@
 //! What a lab does with text: it reads typed lines and changes its setup. A new lab does neither, so the page downloads this
 //! code later, together with the parser.
 
-use super::branches::{renamed, without};
 use crate::catalog::find_protocol;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::evaluate::Facts;
@@ -9,6 +8,7 @@ use crate::scenario::parse::{parse, parse_statement};
 use crate::scenario::statement::Statement;
 use crate::scenario::unquoted::Unquoted;
 use crate::session::Session;
+use crate::session::branch_edits::{renamed, without};
 use crate::session::exporting::export::Written;
 use crate::session::resolving::facts::Context;
 use quorarium_engine::protocol::deferred::Deferred;
