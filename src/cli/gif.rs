@@ -6,7 +6,7 @@ use super::output::progress;
 use super::png::{Fonts, failed};
 use changed_frame::changed_frame;
 use gif::{Encoder, Frame, Repeat};
-use quorarium_core::handout::animation::Animation;
+use quorarium_core::story::handout::animation::Animation;
 
 pub fn encode(animation: &Animation, scale: u8) -> Result<Vec<u8>, String> {
     let fonts = Fonts::new()?;

@@ -4,7 +4,7 @@ use super::input::{Input, Limits};
 use super::multi_raft::is_multi_raft;
 use super::strict::Strict;
 use super::{Failure, fonts, run};
-use quorarium_core::handout::{Handout, Options};
+use quorarium_core::story::handout::{Handout, Options};
 use std::path::PathBuf;
 
 #[derive(clap::Args)]

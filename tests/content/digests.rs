@@ -3,10 +3,10 @@
 use super::lessons::COURSE;
 use crate::support::generated;
 use crate::support::scenarios::open;
-use quorarium_core::handout::{Handout, Options};
 use quorarium_core::presets::{self, LECTURES};
 use quorarium_core::render::stills::still;
 use quorarium_core::static_pages;
+use quorarium_core::story::handout::{Handout, Options};
 use quorarium_engine::protocol::digest::Digest;
 
 /// Compares a file that has one line for each name and digest.

@@ -3,9 +3,9 @@
 use crate::support::generated;
 use crate::support::program::{file, folder, quorarium};
 use crate::support::scenarios::manual_figures;
-use quorarium_core::handout::animation::Animation;
-use quorarium_core::handout::images::{Images, Look};
 use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::story::handout::animation::Animation;
+use quorarium_core::story::handout::images::{Images, Look};
 use std::fs;
 
 const STORY: &str = "cluster raft 3

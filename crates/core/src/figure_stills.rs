@@ -3,7 +3,6 @@
 
 pub mod pages;
 
-use crate::handout::images::{Images, Look};
 use crate::link::figure::RestingStop;
 use crate::link::{Kind, View};
 use crate::render::layouts::space_time::Arrangement;
@@ -11,6 +10,7 @@ use crate::render::markup::stylesheet::{Theme, stylesheet};
 use crate::render::stills::still;
 use crate::session::Session;
 use crate::session::past::bookmark::Bookmark;
+use crate::story::handout::images::{Images, Look};
 use serde::Serialize;
 
 /// The widths at which a still is drawn, in pixels: a column of documentation, and a phone.

@@ -20,7 +20,6 @@ pub mod explain;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod figure_stills;
 pub mod find;
-pub mod handout;
 pub mod language;
 pub mod lesson;
 pub mod link;

@@ -11,13 +11,13 @@ use crate::web::player::address::{Keep, Snapshot};
 use crate::web::player::{Playable, Remote, player, unhandled};
 use crate::web::widgets::buttons::{button, segment};
 use gloo_timers::callback::Timeout;
-use quorarium_core::handout::{self, Handout, Options};
 use quorarium_core::link::{Link, Query};
 use quorarium_core::live::style_sheets;
 use quorarium_core::scenario::drawing::PictureChoice;
 use quorarium_core::scenario::section;
 use quorarium_core::session::opening::open::open_with_capacity;
 use quorarium_core::session::running::capacity::LAB_STEPS_MAX;
+use quorarium_core::story::handout::{self, Handout, Options};
 use quorarium_engine::translation::tr;
 use yew::prelude::*;
 

@@ -4,7 +4,6 @@ use super::fonts::Fonts;
 use super::overviews::{FRAMES, draw};
 use crate::support::program::{folder, quorarium};
 use crate::support::scenarios::{open, open_inline};
-use quorarium_core::handout::images::{Images, Look};
 use quorarium_core::lesson::compile;
 use quorarium_core::lesson::player::{Pending, Player};
 use quorarium_core::presets;
@@ -12,6 +11,7 @@ use quorarium_core::render::markup::stylesheet::{Theme, stylesheet};
 use quorarium_core::render::stills::{mermaid, still};
 use quorarium_core::scenario::drawing::PictureKind;
 use quorarium_core::session::Session;
+use quorarium_core::story::handout::images::{Images, Look};
 use std::rc::Rc;
 
 const TWO_SITES: &str = include_str!("../../data/two-sites.md");

@@ -6,7 +6,6 @@ use super::messages::cards;
 use super::overviews::illegible;
 use crate::support::scenarios::{manual_figures, open, open_inline};
 use crate::support::{figures, generated, sweep};
-use quorarium_core::handout::images::{Images, Look};
 use quorarium_core::presets::LECTURES;
 use quorarium_core::render::layouts::description::Description;
 use quorarium_core::render::layouts::plain;
@@ -15,6 +14,7 @@ use quorarium_core::render::parts::layout::{Beside, Bounds};
 use quorarium_core::render::stills::still;
 use quorarium_core::render::{Form, Frame, Shape};
 use quorarium_core::session::Session;
+use quorarium_core::story::handout::images::{Images, Look};
 
 /// A column of documentation, a phone and a laptop.
 const WIDTHS: [u32; 3] = [686, 358, 1_180];

@@ -5,7 +5,6 @@ use super::overviews::illegible;
 use super::plain::{draw, words};
 use crate::support::generated;
 use crate::support::scenarios::{open, open_inline};
-use quorarium_core::handout::images::{Images, Look};
 use quorarium_core::lesson::compile;
 use quorarium_core::render::layouts::description::Description;
 use quorarium_core::render::markup::stylesheet::Theme;
@@ -15,6 +14,7 @@ use quorarium_core::render::{Form, Frame, Point, Shape};
 use quorarium_core::scenario::drawing::PictureChoice;
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::story::handout::images::{Images, Look};
 use std::collections::BTreeMap;
 
 const LAPTOP: u32 = 846;

@@ -2,11 +2,11 @@
 
 use super::frame::{Address, Page, sheet};
 use super::{File, preview};
-use crate::handout::{self, Handout, Options};
 use crate::language::ENGLISH;
 use crate::live::style_sheets;
 use crate::presets::{LECTURES, Preset};
 use crate::session::opening::open::open_scenario;
+use crate::story::handout::{self, Handout, Options};
 
 /// The folder that holds these pages.
 pub const LECTURE_FOLDER: &str = "lectures";
