@@ -5,7 +5,7 @@ use super::input::Input;
 use super::output::{say, write};
 use super::strict::Strict;
 use quorarium_core::ask::history::{self, Answer};
-use quorarium_core::session::warnings::Warning;
+use quorarium_core::session::lint::Warning;
 use serde::Serialize;
 
 /// Like a scenario, a history ends its output with an object that is marked as final.

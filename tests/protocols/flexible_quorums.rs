@@ -3,9 +3,9 @@
 use crate::support::sweep;
 use quorarium_core::catalog::find_protocol;
 use quorarium_core::scene::Scene;
+use quorarium_core::session::lint::run_multi_raft;
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_core::session::reporting::runner::run_scenario;
-use quorarium_core::session::warnings::run_multi_raft;
 use quorarium_engine::sim::swarm::{self, ByHand, Failure, SwarmOptions};
 
 const PROTOCOLS: [&str; 3] = ["paxos", "multi-paxos", "raft"];

@@ -5,7 +5,7 @@
 
 pub mod lists;
 
-use crate::session::warnings::Warning;
+use crate::session::lint::Warning;
 
 use crate::link::TEXT_MAX;
 use crate::presets;

@@ -2,6 +2,7 @@
 
 pub(crate) mod branch_edits;
 pub mod exporting;
+pub mod lint;
 pub mod opening;
 pub mod pacing;
 pub mod past;
@@ -9,7 +10,6 @@ pub mod reporting;
 pub mod resolving;
 pub mod running;
 pub mod typed_line;
-pub mod warnings;
 
 use crate::explain::why;
 use crate::scene::{self, BranchSummary, Scene, space_time, window};

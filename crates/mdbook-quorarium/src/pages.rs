@@ -12,7 +12,7 @@ use quorarium_core::figure_stills::{self, WIDTHS};
 use quorarium_core::link::{Kind, Link, Query, figure};
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::scenario::word::unknown;
-use quorarium_core::session::warnings::run_multi_raft;
+use quorarium_core::session::lint::run_multi_raft;
 
 /// Opens content by its address, such as `compare/lost-leader` or `find/raft?rule=raft.majority`.
 pub fn named(address: &str, block: &Block) -> Result<Moment, String> {

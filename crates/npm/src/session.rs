@@ -2,8 +2,8 @@
 
 use crate::values::{JsResult, result_to_js, step, step_or, still_step, text, to_js, to_js_error};
 use quorarium_core::api::{self, ApiResult, Still, lists};
+use quorarium_core::session::lint;
 use quorarium_core::session::opening::open::OpenedScenario;
-use quorarium_core::session::warnings;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 /// A run of one cluster: its recorded steps, the current step, and the branches created by acting at an earlier step. A
@@ -16,7 +16,7 @@ use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 pub struct Session {
     session: quorarium_core::session::Session,
     problems: Vec<lists::Problem>,
-    warnings: Vec<warnings::Warning>,
+    warnings: Vec<lint::Warning>,
 }
 
 impl Session {
@@ -26,7 +26,7 @@ impl Session {
         Ok(Session {
             session,
             problems,
-            warnings: warnings.iter().map(warnings::Warning::from).collect(),
+            warnings: warnings.iter().map(lint::Warning::from).collect(),
         })
     }
 }

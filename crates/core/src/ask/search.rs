@@ -18,8 +18,8 @@ use crate::find::reach::bounds::Stated;
 use crate::find::reach::{Answer, Bounds, Ending, Query, Report, Schedule};
 use crate::link;
 use crate::session::Session;
+use crate::session::lint::dormant_rules::DormantRule;
 use crate::session::past::bookmark::{Bookmark, BranchPoint};
-use crate::session::warnings::dormant_rules::DormantRule;
 use quorarium_engine::translation::tr;
 use start::Start;
 

@@ -13,12 +13,12 @@ use crate::scenario::phrase::MULTI_RAFT;
 use crate::scenario::statement::Statement;
 use crate::scenario::unquoted;
 use crate::session::Session;
+use crate::session::lint::inputs::Inputs;
+use crate::session::lint::{Linter, Review, in_order};
 use crate::session::opening::setup;
 use crate::session::reporting::runner::play;
 use crate::session::running::multi_raft::MultiRaftSession;
 use crate::session::running::simulation::Simulation;
-use crate::session::warnings::inputs::Inputs;
-use crate::session::warnings::{Linter, Review, in_order};
 
 /// The warnings about a lesson, in the order of its lines.
 pub fn warnings(source: &Source) -> Vec<Diagnostic> {

@@ -6,9 +6,9 @@ use crate::scenario::parse::parse;
 use crate::scenario::phrase::NodeVerb;
 use crate::scenario::statement::Statement;
 use crate::session::Session;
+use crate::session::lint::{Review, Warning};
 use crate::session::opening::open::Observer;
 use crate::session::opening::setup;
-use crate::session::warnings::{Review, Warning};
 use quorarium_engine::sim::trace::TraceLine;
 use serde::Serialize;
 

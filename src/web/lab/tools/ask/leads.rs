@@ -5,7 +5,7 @@ use crate::web::widgets::buttons::button;
 use quorarium_core::ask::related::Related;
 use quorarium_core::ask::search::Search;
 use quorarium_core::find::Case;
-use quorarium_core::session::warnings::dormant_rules::DormantRule;
+use quorarium_core::session::lint::dormant_rules::DormantRule;
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 

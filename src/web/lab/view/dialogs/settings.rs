@@ -12,7 +12,7 @@ use crate::web::widgets::memo::memo;
 use quorarium_core::explain::sources::source_name;
 use quorarium_core::find::listed_rules;
 use quorarium_core::lesson::map;
-use quorarium_core::session::warnings::dormant_rules::DormantRule;
+use quorarium_core::session::lint::dormant_rules::DormantRule;
 use quorarium_engine::protocol::invariant;
 use quorarium_engine::protocol::options::{OptionKind, OptionSpec, OptionValue};
 use quorarium_engine::protocol::rule::{Rule, Switch};

@@ -3,7 +3,7 @@
 use super::warning;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::session::Session;
-use crate::session::warnings::dormant_rules::DormantRule;
+use crate::session::lint::dormant_rules::DormantRule;
 use quorarium_engine::protocol::rule::Rule;
 
 /// The rules that have been off so far.
