@@ -121,11 +121,11 @@ pub mod presets {
 pub mod render {
     /// Draws one step as SVG.
     pub mod still {
-        pub use quorarium_core::render::stills::still::picture;
+        pub use quorarium_core::picture::stills::still::picture;
     }
 
     /// The styles of a picture that has no page around it.
     pub mod stylesheet {
-        pub use quorarium_core::render::markup::stylesheet::{Theme, stylesheet};
+        pub use quorarium_core::picture::markup::stylesheet::{Theme, stylesheet};
     }
 }

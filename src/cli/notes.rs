@@ -1,9 +1,9 @@
 //! Tells an author what a story's picture cannot show well. A note fails nothing, even with `--strict`.
 
 use super::output::warn;
-use quorarium_core::render::Frame;
-use quorarium_core::render::layouts::description::Description;
-use quorarium_core::render::layouts::{invitation, plain, space_time};
+use quorarium_core::picture::Frame;
+use quorarium_core::picture::layouts::description::Description;
+use quorarium_core::picture::layouts::{invitation, plain, space_time};
 use quorarium_core::scenario::drawing::PictureKind;
 use quorarium_core::session::Session;
 

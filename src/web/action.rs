@@ -19,7 +19,7 @@ pub(crate) use tasks::CommonTask;
 
 use super::pace::Speed;
 use quorarium_core::link::View;
-use quorarium_core::render::parts::target::Target;
+use quorarium_core::picture::parts::target::Target;
 use quorarium_core::session::past::bookmark::Bookmark;
 
 #[derive(Clone, Debug, PartialEq)]

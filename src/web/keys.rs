@@ -1,7 +1,7 @@
 //! The keys and their actions.
 
 use super::action::UiAction;
-use quorarium_core::render::parts::target::Target;
+use quorarium_core::picture::parts::target::Target;
 use quorarium_engine::translation::msg;
 
 /// The keys and their effects, as listed in the keyboard shortcuts sheet.

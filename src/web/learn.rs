@@ -50,7 +50,7 @@ use quorarium_core::link::lesson_source::{CHAPTER, ENDING, FOLDER, LessonSource,
 use quorarium_core::link::route::no_protocol;
 use quorarium_core::link::{Query, quotable};
 use quorarium_core::live::style_sheets;
-use quorarium_core::render::layouts::stage;
+use quorarium_core::picture::layouts::stage;
 use quorarium_core::scenario::diagnostic::Diagnostic;
 use quorarium_core::scenario::parse::parse;
 use quorarium_engine::protocols::ProtocolEntry;

@@ -2,8 +2,8 @@
 
 use crate::memory;
 use quorarium_core::lesson::{check, compile};
-use quorarium_core::render::charts::client_history;
-use quorarium_core::render::stills::mermaid;
+use quorarium_core::picture::charts::client_history;
+use quorarium_core::picture::stills::mermaid;
 use quorarium_core::session::reporting::runner::play;
 use std::hint::black_box;
 use std::time::Instant;

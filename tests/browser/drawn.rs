@@ -1,12 +1,12 @@
 //! The pictures of a lab are the same in every browser: each has to the letter the shapes that are computed here, since
 //! nothing in them is placed by what a browser measures.
 
+use quorarium_core::picture::layouts::{stage, timeline};
+use quorarium_core::picture::markup::svg;
+use quorarium_core::picture::parts::layout::Beside;
+use quorarium_core::picture::parts::viewpoint::{Seen, StageParams};
+use quorarium_core::picture::{Form, Frame, Shape};
 use quorarium_core::presets;
-use quorarium_core::render::layouts::{stage, timeline};
-use quorarium_core::render::markup::svg;
-use quorarium_core::render::parts::layout::Beside;
-use quorarium_core::render::parts::viewpoint::{Seen, StageParams};
-use quorarium_core::render::{Form, Frame, Shape};
 use quorarium_core::session::Session;
 use quorarium_core::session::reporting::runner::end_of_scenario;
 use thirtyfour::prelude::*;

@@ -3,8 +3,8 @@
 use crate::support::histories::{
     PORCUPINE, PUBLISHED, Store, WITH_REASONS, calls, random_histories,
 };
-use quorarium_core::render::charts::client_history::{Drawn, draw, text};
-use quorarium_core::render::{Form, Shape};
+use quorarium_core::picture::charts::client_history::{Drawn, draw, text};
+use quorarium_core::picture::{Form, Shape};
 use quorarium_core::session::past::client_history::ClientHistory;
 use quorarium_core::session::reporting::runner::play;
 use quorarium_engine::protocol::command::Reply;

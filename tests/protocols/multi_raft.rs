@@ -3,7 +3,7 @@
 mod curves;
 mod random;
 
-use quorarium_core::render::charts::multi_raft::{Moment, still};
+use quorarium_core::picture::charts::multi_raft::{Moment, still};
 use quorarium_core::scenario::diagnostic::ErrorKind;
 use quorarium_core::scenario::evaluate::Facts;
 use quorarium_core::scenario::parse::{parse, parse_statement};

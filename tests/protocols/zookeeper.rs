@@ -1,7 +1,7 @@
 //! ZooKeeper as any cluster: what bad input gets, and that links, stills, comparisons and `--json` work on it.
 
 use quorarium_core::compare::Comparison;
-use quorarium_core::render::stills::{mermaid, still};
+use quorarium_core::picture::stills::{mermaid, still};
 use quorarium_core::session::reporting::runner::{end_of_scenario, run_scenario};
 
 #[test]

@@ -1,10 +1,10 @@
 //! Byzantine nodes: their statements, their menus, and what their lies do to the honest nodes.
 
 use crate::support::scenarios::run;
-use quorarium_core::render::Frame;
-use quorarium_core::render::layouts::stage;
-use quorarium_core::render::parts::layout::Beside;
-use quorarium_core::render::parts::viewpoint::{Seen, StageParams};
+use quorarium_core::picture::Frame;
+use quorarium_core::picture::layouts::stage;
+use quorarium_core::picture::parts::layout::Beside;
+use quorarium_core::picture::parts::viewpoint::{Seen, StageParams};
 use quorarium_core::session::reporting::json;
 use quorarium_core::session::reporting::runner::end_of_scenario;
 

@@ -1,6 +1,6 @@
 //! The text that describes the picture of a quorum register or of a transaction.
 
-use quorarium_core::render::layouts::stage;
+use quorarium_core::picture::layouts::stage;
 use quorarium_core::session::opening::open::open_scenario;
 
 fn described(text: &str) -> String {

@@ -12,8 +12,8 @@
 //! ```
 
 use crate::support::scenarios::run;
+use quorarium_core::picture::stills::mermaid;
 use quorarium_core::presets::PRESETS;
-use quorarium_core::render::stills::mermaid;
 use quorarium_engine::sim::event::EventKind;
 use std::collections::BTreeSet;
 

@@ -3,10 +3,10 @@
 use crate::support::noise::Noise;
 use crate::support::scenarios::run;
 use crate::support::sweep;
-use quorarium_core::render::Frame;
-use quorarium_core::render::layouts::stage;
-use quorarium_core::render::parts::layout::Beside;
-use quorarium_core::render::parts::viewpoint::{Seen, StageParams};
+use quorarium_core::picture::Frame;
+use quorarium_core::picture::layouts::stage;
+use quorarium_core::picture::parts::layout::Beside;
+use quorarium_core::picture::parts::viewpoint::{Seen, StageParams};
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::open::open_scenario;

@@ -5,7 +5,7 @@ use proptest::prelude::*;
 use quorarium_core::experiment::Experiment;
 use quorarium_core::experiment::measurement::{Measurement, Point};
 use quorarium_core::experiment::strip::Strip;
-use quorarium_core::render::Frame;
+use quorarium_core::picture::Frame;
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::session::opening::open::{STEPS_MAX, open_within};
 use quorarium_core::session::reporting::runner::run_scenario;

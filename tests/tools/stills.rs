@@ -1,10 +1,10 @@
 //! Stills look right outside a browser. resvg, which draws the PNGs, stands in for Inkscape and librsvg: like them, it
 //! draws `var()` as black.
 
+use quorarium_core::picture::markup::svg;
+use quorarium_core::picture::stills::still;
+use quorarium_core::picture::{Form, Frame, Point, Shape, px};
 use quorarium_core::presets::PRESETS;
-use quorarium_core::render::markup::svg;
-use quorarium_core::render::stills::still;
-use quorarium_core::render::{Form, Frame, Point, Shape, px};
 use quorarium_core::session::reporting::runner::end_of_scenario;
 use resvg::tiny_skia::Pixmap;
 use std::collections::BTreeMap;

@@ -8,9 +8,9 @@ pub mod lists;
 use crate::session::lint::Warning;
 
 use crate::link::TEXT_MAX;
+use crate::picture::markup::stylesheet::{Theme, stylesheet};
+use crate::picture::stills::still;
 use crate::presets;
-use crate::render::markup::stylesheet::{Theme, stylesheet};
-use crate::render::stills::still;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::phrase::CheckVerb;

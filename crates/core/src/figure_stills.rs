@@ -5,9 +5,9 @@ pub mod pages;
 
 use crate::link::figure::RestingStop;
 use crate::link::{Kind, View};
-use crate::render::layouts::space_time::Arrangement;
-use crate::render::markup::stylesheet::{Theme, stylesheet};
-use crate::render::stills::still;
+use crate::picture::layouts::space_time::Arrangement;
+use crate::picture::markup::stylesheet::{Theme, stylesheet};
+use crate::picture::stills::still;
 use crate::session::Session;
 use crate::session::past::bookmark::Bookmark;
 use crate::story::handout::images::{Images, Look};

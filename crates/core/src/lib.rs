@@ -24,13 +24,13 @@ pub mod language;
 pub mod lesson;
 pub mod link;
 pub mod live;
+pub mod picture;
 pub mod practice;
 pub mod presets;
 mod random;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod reference;
 pub mod reference_pages;
-pub mod render;
 pub mod scenario;
 pub mod scene;
 pub mod services;

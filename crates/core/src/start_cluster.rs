@@ -1,12 +1,12 @@
 //! The start page's cluster: its initial state, and a static picture to show until the program has loaded.
 
 use crate::catalog::find_protocol;
-use crate::render::layouts::stage;
-use crate::render::marks::emphasis::Emphasis;
-use crate::render::markup::svg;
-use crate::render::parts::layout::Beside;
-use crate::render::parts::viewpoint::{Seen, StageParams};
-use crate::render::{Frame, Shape};
+use crate::picture::layouts::stage;
+use crate::picture::marks::emphasis::Emphasis;
+use crate::picture::markup::svg;
+use crate::picture::parts::layout::Beside;
+use crate::picture::parts::viewpoint::{Seen, StageParams};
+use crate::picture::{Frame, Shape};
 use crate::scene::Scene;
 use crate::session::Session;
 use crate::session::typed_line::{SEED, fresh};

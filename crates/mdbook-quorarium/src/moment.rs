@@ -12,9 +12,9 @@ use quorarium_core::link::figure::RestingStop;
 use quorarium_core::link::{
     Kind, LINK_MAX, Link, Source, View, figure, to_base64url, without_notes,
 };
+use quorarium_core::picture::layouts::space_time::Arrangement;
+use quorarium_core::picture::stills::{mermaid, still};
 use quorarium_core::presets;
-use quorarium_core::render::layouts::space_time::Arrangement;
-use quorarium_core::render::stills::{mermaid, still};
 use quorarium_core::scenario::word::unknown;
 use quorarium_core::session::Session;
 use quorarium_core::session::past::bookmark::Bookmark;

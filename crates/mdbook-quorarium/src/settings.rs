@@ -2,8 +2,8 @@
 
 use quorarium_core::language::LANGUAGES;
 use quorarium_core::link::Kind;
-use quorarium_core::render::markup::stylesheet::{Theme, stylesheet};
-use quorarium_core::render::stills::still;
+use quorarium_core::picture::markup::stylesheet::{Theme, stylesheet};
+use quorarium_core::picture::stills::still;
 use quorarium_core::scenario::word::unknown;
 
 /// The default width of a picture, which is that of mdBook's column of text.

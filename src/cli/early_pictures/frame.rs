@@ -2,9 +2,9 @@
 
 use quorarium::web::lab::state::LabState;
 use quorarium::web::lab::view::headline;
-use quorarium_core::render::Shape;
-use quorarium_core::render::layouts::stage;
-use quorarium_core::render::markup::svg;
+use quorarium_core::picture::Shape;
+use quorarium_core::picture::layouts::stage;
+use quorarium_core::picture::markup::svg;
 use quorarium_core::text::escaped;
 
 /// The note in the place of the controls.

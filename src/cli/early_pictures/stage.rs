@@ -2,12 +2,12 @@
 //! between them.
 
 use quorarium::web::lab::state::LabState;
-use quorarium_core::render::layouts::description::{Assembled, Description};
-use quorarium_core::render::layouts::stage;
-use quorarium_core::render::markup::svg;
-use quorarium_core::render::parts::layout::Beside;
-use quorarium_core::render::parts::viewpoint::{Seen, StageParams};
-use quorarium_core::render::{Form, Frame, Shape};
+use quorarium_core::picture::layouts::description::{Assembled, Description};
+use quorarium_core::picture::layouts::stage;
+use quorarium_core::picture::markup::svg;
+use quorarium_core::picture::parts::layout::Beside;
+use quorarium_core::picture::parts::viewpoint::{Seen, StageParams};
+use quorarium_core::picture::{Form, Frame, Shape};
 use quorarium_core::scene::Scene;
 use quorarium_core::text::escaped;
 

@@ -14,7 +14,7 @@ use quorarium_core::figure_stills::{Still, WIDTHS};
 use quorarium_core::language::ENGLISH;
 use quorarium_core::link::figure::{self, RestingStop};
 use quorarium_core::link::{Kind, Query, View};
-use quorarium_core::render::markup::stylesheet::{Theme, stylesheet};
+use quorarium_core::picture::markup::stylesheet::{Theme, stylesheet};
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::session::opening::open::open_with_capacity;
 use quorarium_core::session::running::capacity::LAB_STEPS_MAX;

@@ -45,7 +45,7 @@ pub fn layout_width(arguments: &Arguments) -> u32 {
     match arguments.width {
         _ if !is_asked_for(arguments) => arguments.width(),
         Some(width) if !arguments.story.slide => width,
-        _ => quorarium_core::render::stills::still::COLUMN,
+        _ => quorarium_core::picture::stills::still::COLUMN,
     }
 }
 

@@ -16,7 +16,7 @@ use super::{StyleSheet, files};
 use quorarium_core::catalog::{custom, find_protocol};
 use quorarium_core::chunks::fetch_scenarios;
 use quorarium_core::live::style_sheets;
-use quorarium_core::render::layouts::{plain, stage};
+use quorarium_core::picture::layouts::{plain, stage};
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::scenario::section::SectionKind;
 use quorarium_engine::protocols::{Missing, ProtocolEntry};

@@ -7,7 +7,7 @@ use crate::web::widgets::number_field::NumberField;
 use crate::web::widgets::svg::image;
 use quorarium_core::compare::report::milliseconds;
 use quorarium_core::compare::{Comparison, picture};
-use quorarium_core::render::Frame;
+use quorarium_core::picture::Frame;
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 

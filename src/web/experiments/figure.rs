@@ -13,7 +13,7 @@ use quorarium_core::experiment::measurement::{Point, Results};
 use quorarium_core::experiment::plot::Plot;
 use quorarium_core::experiment::strip::Strip;
 use quorarium_core::experiment::{Experiment, claim, figure};
-use quorarium_core::render::Frame;
+use quorarium_core::picture::Frame;
 use quorarium_engine::protocol::headline::capitalised;
 use quorarium_engine::translation::{lookup, tr};
 use std::rc::Rc;

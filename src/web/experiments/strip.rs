@@ -7,7 +7,7 @@ use crate::web::{browser, icons};
 use gloo_render::AnimationFrame;
 use quorarium_core::experiment::strip::Strip;
 use quorarium_core::experiment::{Experiment, figure};
-use quorarium_core::render::Frame;
+use quorarium_core::picture::Frame;
 use quorarium_core::session::Session;
 use quorarium_engine::protocol::time::Micros;
 use quorarium_engine::translation::{lookup, tr};

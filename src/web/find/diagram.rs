@@ -7,7 +7,7 @@ use crate::web::widgets::measured::Measured;
 use crate::web::widgets::svg::image;
 use quorarium_core::find::counterexample::{Counterexample, Figure, TraceStep, folded};
 use quorarium_core::find::{Case, describe_violation};
-use quorarium_core::render::Frame;
+use quorarium_core::picture::Frame;
 use quorarium_engine::protocol::invariant;
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;

@@ -16,7 +16,7 @@ use crate::web::player::page::Page;
 use crate::web::player::{Layout, Playable, bare, built_around, player};
 use crate::web::widgets::shell::lost;
 use quorarium_core::link::View;
-use quorarium_core::render::parts::layout::Beside;
+use quorarium_core::picture::parts::layout::Beside;
 use quorarium_engine::translation::{lookup, tr};
 use serde::Serialize;
 use yew::prelude::*;

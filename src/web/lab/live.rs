@@ -36,7 +36,7 @@ use gloo_timers::future::TimeoutFuture;
 use parts::LabParts;
 use quorarium_core::chunks::has_scenarios;
 use quorarium_core::link::{Query, View};
-use quorarium_core::render::layouts::description::Description;
+use quorarium_core::picture::layouts::description::Description;
 use quorarium_engine::translation::{lookup, tr};
 use std::rc::Rc;
 use web_sys::Element;

@@ -4,7 +4,7 @@ use crate::web::experiments::Experiments;
 use crate::web::lab::state::LabState;
 use crate::web::widgets::svg::image;
 use quorarium_core::lesson::player::Player;
-use quorarium_core::render::charts::diagram::Diagram;
+use quorarium_core::picture::charts::diagram::Diagram;
 use quorarium_core::session::past::bookmark::Bookmark;
 use quorarium_core::session::running::simulation::Simulation;
 use quorarium_engine::protocol::time::Micros;

@@ -7,7 +7,7 @@ use crate::web::action::UiAction;
 use crate::web::browser;
 use crate::web::pace::Speed;
 use crate::web::widgets::transport::Speeds;
-use quorarium_core::render::charts::multi_raft::timeline::Window;
+use quorarium_core::picture::charts::multi_raft::timeline::Window;
 use quorarium_core::scenario::diagnostic::Diagnostic;
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::session::running::multi_raft::MultiRaftSession;

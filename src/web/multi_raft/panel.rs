@@ -9,7 +9,7 @@ use crate::web::icons;
 use crate::web::player::header::tool;
 use crate::web::widgets::buttons::button;
 use crate::web::widgets::svg::image;
-use quorarium_core::render::charts::multi_raft::{Moment, range};
+use quorarium_core::picture::charts::multi_raft::{Moment, range};
 use quorarium_engine::multi_raft::history::{Health, RangeStatus};
 use quorarium_engine::multi_raft::options::{KEYS, Keepalive};
 use quorarium_engine::multi_raft::{MultiRaft, STORES_MAX, StoreSet, store_name};

@@ -10,7 +10,7 @@ use crate::web::player::address::in_lab;
 use crate::web::player::page::{Destination, Mode};
 use quorarium_core::assist::check::{is_error, notice};
 use quorarium_core::link::{Link, Query};
-use quorarium_core::render::charts::multi_raft::seconds;
+use quorarium_core::picture::charts::multi_raft::seconds;
 use quorarium_core::scenario::diagnostic::Diagnostic;
 use quorarium_core::scenario::parse::parse_line;
 use quorarium_core::scenario::statement::Statement;

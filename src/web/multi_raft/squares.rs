@@ -2,7 +2,7 @@
 
 use super::command::Command;
 use crate::web::action::UiAction;
-use quorarium_core::render::charts::multi_raft::{Grid, Square};
+use quorarium_core::picture::charts::multi_raft::{Grid, Square};
 use quorarium_engine::multi_raft::descriptor::RangeId;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;

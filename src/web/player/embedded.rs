@@ -14,7 +14,7 @@ use crate::web::embed::options::{Controls, Options, Panel};
 use crate::web::embed::parent::{self, Event, post};
 use crate::web::keys::Key;
 use quorarium_core::link::Query;
-use quorarium_core::render::parts::target::Target;
+use quorarium_core::picture::parts::target::Target;
 use quorarium_core::session::Session;
 use quorarium_engine::sim::history::Record;
 use quorarium_engine::translation::{in_english, lookup, msg, tr};

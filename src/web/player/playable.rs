@@ -13,7 +13,7 @@ use crate::web::widgets::root::Root;
 use crate::web::widgets::still_buttons::Stills;
 use crate::web::widgets::transport::Speeds;
 use quorarium_core::link::Query;
-use quorarium_core::render::layouts::space_time::Arrangement;
+use quorarium_core::picture::layouts::space_time::Arrangement;
 use quorarium_core::session::Session;
 use quorarium_engine::protocol::time::Micros;
 use quorarium_engine::translation::tr;

@@ -10,7 +10,7 @@ use crate::web::embed::{host, snippets};
 use crate::web::language;
 use crate::web::widgets::buttons::button;
 use crate::web::widgets::still_buttons::{StillButtons, Stills};
-use quorarium_core::render::markup::stylesheet::with_fixed_theme;
+use quorarium_core::picture::markup::stylesheet::with_fixed_theme;
 use quorarium_engine::translation::{lookup, msg, tr};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

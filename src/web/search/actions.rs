@@ -4,7 +4,7 @@ mod table;
 
 pub use table::ACTIONS;
 
-use quorarium_core::render::parts::target::Target;
+use quorarium_core::picture::parts::target::Target;
 use quorarium_core::scene::Scene;
 
 /// What a page must have for an action to be possible on it.

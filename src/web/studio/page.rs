@@ -25,7 +25,7 @@ use quorarium_core::language::ENGLISH;
 use quorarium_core::link::Kind;
 use quorarium_core::link::figure::RestingStop;
 use quorarium_core::live::style_sheets;
-use quorarium_core::render::markup::stylesheet::with_fixed_theme;
+use quorarium_core::picture::markup::stylesheet::with_fixed_theme;
 use quorarium_core::story::figure_form::PictureForm;
 use quorarium_core::story::figure_form::examples::{EXAMPLES, Example};
 use quorarium_engine::translation::{lookup, tr};

@@ -16,7 +16,7 @@ use quorarium_core::link::figure::RestingStop;
 use quorarium_core::link::ready::ReadyLab;
 use quorarium_core::link::route::Route;
 use quorarium_core::link::{Link, Query};
-use quorarium_core::render::layouts::stage;
+use quorarium_core::picture::layouts::stage;
 use quorarium_core::session::typed_line::SEED;
 use quorarium_core::story::figure_form::PictureForm;
 use quorarium_engine::translation::in_english;

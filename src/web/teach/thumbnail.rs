@@ -3,10 +3,10 @@
 use crate::web::browser::lazy::load_protocols;
 use crate::web::widgets::svg::image;
 use gloo_timers::future::TimeoutFuture;
+use quorarium_core::picture::Frame;
+use quorarium_core::picture::layouts::description::Description;
+use quorarium_core::picture::parts::layout::Beside;
 use quorarium_core::presets::Preset;
-use quorarium_core::render::Frame;
-use quorarium_core::render::layouts::description::Description;
-use quorarium_core::render::parts::layout::Beside;
 use quorarium_core::session::opening::open::open_scenario;
 use yew::Html;
 

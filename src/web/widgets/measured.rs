@@ -1,6 +1,6 @@
 //! An element whose size the style sheet decides, and for which a picture has to be drawn to fit.
 
-use quorarium_core::render::Frame;
+use quorarium_core::picture::Frame;
 use web_sys::Element;
 use yew::NodeRef;
 

@@ -2,9 +2,9 @@
 
 use crate::web::browser;
 use crate::web::browser::{files, png};
-use quorarium_core::render::layouts::space_time::Arrangement;
-use quorarium_core::render::markup::stylesheet::{Theme, stylesheet, with_fixed_theme};
-use quorarium_core::render::stills::{mermaid, still};
+use quorarium_core::picture::layouts::space_time::Arrangement;
+use quorarium_core::picture::markup::stylesheet::{Theme, stylesheet, with_fixed_theme};
+use quorarium_core::picture::stills::{mermaid, still};
 use quorarium_core::session::Session;
 use quorarium_engine::translation::tr;
 use yew::prelude::*;

@@ -1,8 +1,8 @@
 //! Pictures: a keyed element for each shape, left alone while its shape stays equal.
 
 use super::memo::{Memo, memo, memo_keyed};
-use quorarium_core::render::markup::svg;
-use quorarium_core::render::{Form, Frame, Shape};
+use quorarium_core::picture::markup::svg;
+use quorarium_core::picture::{Form, Frame, Shape};
 use std::rc::Rc;
 use yew::prelude::*;
 use yew::virtual_dom::{VNode, VTag};

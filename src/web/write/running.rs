@@ -9,7 +9,7 @@ use crate::web::widgets::editor::{Annotated, GoTo, Mark, MarkKind, Problem};
 use quorarium_core::custom::{NodeCode, Ran, fault_of};
 use quorarium_core::exercise::failed::Failed;
 use quorarium_core::exercise::script::{self, Ending};
-use quorarium_core::render::parts::target::Target;
+use quorarium_core::picture::parts::target::Target;
 use quorarium_engine::protocol::code::Fault;
 use quorarium_engine::sim::swarm::LINEARIZABILITY;
 use quorarium_engine::translation::tr;

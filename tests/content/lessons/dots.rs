@@ -3,8 +3,8 @@
 use super::COURSE;
 use super::reader::Reader;
 use quorarium_core::lesson::passage::Kind;
-use quorarium_core::render::Frame;
-use quorarium_core::render::charts::client_history::dots::{Board, Dots};
+use quorarium_core::picture::Frame;
+use quorarium_core::picture::charts::client_history::dots::{Board, Dots};
 use quorarium_core::session::Session;
 use quorarium_core::session::past::client_history::ClientHistory;
 use quorarium_engine::sim::linearize::Finding;

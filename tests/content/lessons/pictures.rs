@@ -6,8 +6,8 @@ use quorarium_core::lesson::player::{Pending, Player, perform, statements};
 use quorarium_core::lesson::prose::plain;
 use quorarium_core::lesson::{Block, Lesson};
 use quorarium_core::link::View;
-use quorarium_core::render::Frame;
-use quorarium_core::render::markup::svg;
+use quorarium_core::picture::Frame;
+use quorarium_core::picture::markup::svg;
 use quorarium_core::session::Session;
 use std::rc::Rc;
 

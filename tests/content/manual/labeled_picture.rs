@@ -2,12 +2,12 @@
 
 use super::reading::read;
 use crate::support::generated;
-use quorarium_core::render::layouts::stage;
-use quorarium_core::render::markup::stylesheet::{Theme, stylesheet};
-use quorarium_core::render::markup::svg;
-use quorarium_core::render::parts::layout::Beside;
-use quorarium_core::render::parts::viewpoint::{Seen, StageParams};
-use quorarium_core::render::{Anchor, Form, Frame, Point, Shape, px};
+use quorarium_core::picture::layouts::stage;
+use quorarium_core::picture::markup::stylesheet::{Theme, stylesheet};
+use quorarium_core::picture::markup::svg;
+use quorarium_core::picture::parts::layout::Beside;
+use quorarium_core::picture::parts::viewpoint::{Seen, StageParams};
+use quorarium_core::picture::{Anchor, Form, Frame, Point, Shape, px};
 use quorarium_core::session::reporting::runner::end_of_scenario;
 
 const STAGE: Frame = Frame { width: 1_040, height: 540 };

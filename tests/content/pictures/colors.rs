@@ -1,9 +1,9 @@
 //! Checks that rival terms differ in color, and that a picture takes its colors from the run.
 
 use super::walk::Picture;
-use quorarium_core::render::parts::node::latest_view;
-use quorarium_core::render::parts::target::Target;
-use quorarium_core::render::{Form, Shape};
+use quorarium_core::picture::parts::node::latest_view;
+use quorarium_core::picture::parts::target::Target;
+use quorarium_core::picture::{Form, Shape};
 use quorarium_core::scene::Scene;
 use quorarium_engine::protocol::epoch::Epoch;
 use std::collections::{BTreeMap, BTreeSet};

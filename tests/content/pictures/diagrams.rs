@@ -2,9 +2,9 @@
 
 use super::fonts::Fonts;
 use quorarium_core::lesson::player::perform;
-use quorarium_core::render::Shape;
-use quorarium_core::render::charts::diagram::{Chart, Diagram, Look, Route};
-use quorarium_core::render::parts::layout::Bounds;
+use quorarium_core::picture::Shape;
+use quorarium_core::picture::charts::diagram::{Chart, Diagram, Look, Route};
+use quorarium_core::picture::parts::layout::Bounds;
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::scene::NodeScene;
 use quorarium_core::session::Session;

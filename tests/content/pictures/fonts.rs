@@ -1,10 +1,10 @@
 //! Measures the texts of a picture with the page's own style sheets and fonts.
 
 use crate::support::generated;
-use quorarium_core::render::markup::stylesheet::{Theme, stylesheet};
-use quorarium_core::render::markup::svg;
-use quorarium_core::render::parts::layout::Bounds;
-use quorarium_core::render::{Anchor, Form, Frame, Point, Shape};
+use quorarium_core::picture::markup::stylesheet::{Theme, stylesheet};
+use quorarium_core::picture::markup::svg;
+use quorarium_core::picture::parts::layout::Bounds;
+use quorarium_core::picture::{Anchor, Form, Frame, Point, Shape};
 use skrifa::instance::Size;
 use skrifa::{FontRef, MetadataProvider};
 use std::cell::RefCell;
@@ -203,5 +203,5 @@ pub const MONO: i64 = {mono};
 pub const INTER: &[(char, &[[u8; 2]])] = &[
 {runs}];
 ");
-    generated::check("crates/core/src/render/parts/font/advances.rs", &table);
+    generated::check("crates/core/src/picture/parts/font/advances.rs", &table);
 }

@@ -3,8 +3,8 @@
 use super::fonts::Text;
 use super::messages::token_keys;
 use super::walk::Picture;
-use quorarium_core::render::parts::layout::Bounds;
-use quorarium_core::render::parts::target::Target;
+use quorarium_core::picture::parts::layout::Bounds;
+use quorarium_core::picture::parts::target::Target;
 use quorarium_engine::protocol::cluster::NodeId;
 
 /// The smallest font size, in pixels.

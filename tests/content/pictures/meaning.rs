@@ -5,11 +5,11 @@ use super::fonts::Fonts;
 use super::messages::{cards, words};
 use super::walk::Picture;
 use crate::support::scenarios::open_inline;
-use quorarium_core::render::layouts::stage;
-use quorarium_core::render::parts::layout::{Beside, Bounds, length};
-use quorarium_core::render::parts::target::Target;
-use quorarium_core::render::parts::viewpoint::{Seen, StageParams};
-use quorarium_core::render::{Form, Frame, Point, Shape};
+use quorarium_core::picture::layouts::stage;
+use quorarium_core::picture::parts::layout::{Beside, Bounds, length};
+use quorarium_core::picture::parts::target::Target;
+use quorarium_core::picture::parts::viewpoint::{Seen, StageParams};
+use quorarium_core::picture::{Form, Frame, Point, Shape};
 use quorarium_core::scene::{MessageEnd, MessageScene, Scene};
 use quorarium_engine::protocol::profile;
 

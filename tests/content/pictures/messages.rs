@@ -2,8 +2,8 @@
 
 use super::fonts::Fonts;
 use super::walk::Picture;
-use quorarium_core::render::parts::layout::{Bounds, Layout};
-use quorarium_core::render::{Form, Point, Shape};
+use quorarium_core::picture::parts::layout::{Bounds, Layout};
+use quorarium_core::picture::{Form, Point, Shape};
 use quorarium_core::scene::{MessageScene, Scene};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::command::written;

@@ -5,7 +5,7 @@ use super::overviews::{FRAMES, draw};
 use crate::content::lessons::COURSE;
 use crate::support::scenarios::open_inline;
 use quorarium_core::lesson::player::Player;
-use quorarium_core::render::stills::still;
+use quorarium_core::picture::stills::still;
 use std::rc::Rc;
 
 /// The texts of the picture at the end of a scenario.

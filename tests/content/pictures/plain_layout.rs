@@ -4,11 +4,11 @@ use super::fonts::Fonts;
 use super::overviews::{self, FRAMES, illegible, visit};
 use super::plain::{draw, words};
 use crate::support::scenarios::{open, open_inline};
+use quorarium_core::picture::layouts::description::Description;
+use quorarium_core::picture::layouts::plain;
+use quorarium_core::picture::parts::layout::{Beside, length};
+use quorarium_core::picture::{Form, Frame, Point, Shape};
 use quorarium_core::presets::LECTURES;
-use quorarium_core::render::layouts::description::Description;
-use quorarium_core::render::layouts::plain;
-use quorarium_core::render::parts::layout::{Beside, length};
-use quorarium_core::render::{Form, Frame, Point, Shape};
 use quorarium_core::session::Session;
 use std::collections::BTreeMap;
 
@@ -223,7 +223,7 @@ fn entry_colors(shapes: &[Shape], session: &Session) -> Vec<(u64, String)> {
         let color = last.and_then(|entry| {
             entry.class.split(' ').find(|class| matches!(class.as_bytes(), [b't', b'0'..=b'8']))
         });
-        let term = quorarium_core::render::parts::node::latest_view(node)
+        let term = quorarium_core::picture::parts::node::latest_view(node)
             .and_then(|view| view.log.last())
             .map(|cell| cell.epoch.number);
         all.extend(term.zip(color.map(str::to_string)));

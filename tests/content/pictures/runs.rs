@@ -3,10 +3,10 @@
 use crate::content::lessons::COURSE;
 use quorarium_core::lesson::player::{Pending, Player, perform};
 use quorarium_core::lesson::{Detail, Lesson};
+use quorarium_core::picture::Frame;
+use quorarium_core::picture::marks::emphasis::Emphasis;
+use quorarium_core::picture::parts::layout::Beside;
 use quorarium_core::presets::{LECTURES, PRESETS};
-use quorarium_core::render::Frame;
-use quorarium_core::render::marks::emphasis::Emphasis;
-use quorarium_core::render::parts::layout::Beside;
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::open::open_within;
 use std::ops::RangeInclusive;

@@ -1,9 +1,9 @@
 //! A service's picture has its protocol's ring, and shows the service's data at every size.
 
-use quorarium_core::render::layouts::stage;
-use quorarium_core::render::parts::layout::Beside;
-use quorarium_core::render::parts::viewpoint::{Seen, StageParams};
-use quorarium_core::render::{Form, Frame, Shape};
+use quorarium_core::picture::layouts::stage;
+use quorarium_core::picture::parts::layout::Beside;
+use quorarium_core::picture::parts::viewpoint::{Seen, StageParams};
+use quorarium_core::picture::{Form, Frame, Shape};
 use quorarium_core::scene::Scene;
 use quorarium_core::session::opening::open::open_scenario;
 

@@ -2,7 +2,7 @@
 //! room for a new member.
 
 use super::walk::Picture;
-use quorarium_core::render::layouts::stage;
+use quorarium_core::picture::layouts::stage;
 
 pub fn check(picture: &Picture) -> Vec<String> {
     let (scene, params) = (picture.scene, picture.params);

@@ -3,12 +3,12 @@
 use super::fonts::{Fonts, sheet};
 use super::runs::{self, Run, Stretch};
 use crate::support::sweep;
-use quorarium_core::render::layouts::stage::{self, Stage};
-use quorarium_core::render::marks::quorum;
-use quorarium_core::render::markup::svg;
-use quorarium_core::render::parts::layout::Layout;
-use quorarium_core::render::parts::viewpoint::{Seen, StageParams};
-use quorarium_core::render::{Form, Frame, Point, Shape};
+use quorarium_core::picture::layouts::stage::{self, Stage};
+use quorarium_core::picture::marks::quorum;
+use quorarium_core::picture::markup::svg;
+use quorarium_core::picture::parts::layout::Layout;
+use quorarium_core::picture::parts::viewpoint::{Seen, StageParams};
+use quorarium_core::picture::{Form, Frame, Point, Shape};
 use quorarium_core::scene::Scene;
 use quorarium_core::session::Session;
 use quorarium_engine::protocol::time::Micros;

@@ -1,7 +1,7 @@
 //! The closed forms of a Multi-Raft cluster, each against real runs.
 
 use super::{does, run};
-use quorarium_core::render::charts::multi_raft::Moment;
+use quorarium_core::picture::charts::multi_raft::Moment;
 
 /// Checks that a count is within three standard deviations of what so many trials with this chance give.
 fn assert_binomial(what: &str, count: u32, trials: u32, chance: f64) {

@@ -2,7 +2,7 @@
 
 use super::{does, run};
 use crate::support::sweep;
-use quorarium_core::render::charts::multi_raft::Moment;
+use quorarium_core::picture::charts::multi_raft::Moment;
 use quorarium_core::scenario::evaluate::Facts;
 use quorarium_core::session::running::multi_raft::open_range;
 use quorarium_core::session::running::multi_raft::swarm::Run;

@@ -4,7 +4,7 @@ use crate::support::dice::Dice;
 use crate::support::scenarios::{open_inline, try_open};
 use crate::support::sweep;
 use quorarium_core::explain::stall::{self, WhyNot};
-use quorarium_core::render::marks::emphasis::Emphasis;
+use quorarium_core::picture::marks::emphasis::Emphasis;
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::scenario::subject::Subject;
 use quorarium_core::session::Session;

@@ -1,10 +1,10 @@
 //! The key moments of ZAB and ZooKeeper, their tallies, and the picture of an election.
 
 use crate::support::scenarios::open_inline;
-use quorarium_core::render::layouts::stage;
-use quorarium_core::render::parts::layout::Beside;
-use quorarium_core::render::parts::viewpoint::{Seen, StageParams};
-use quorarium_core::render::{Form, Frame, Shape};
+use quorarium_core::picture::layouts::stage;
+use quorarium_core::picture::parts::layout::Beside;
+use quorarium_core::picture::parts::viewpoint::{Seen, StageParams};
+use quorarium_core::picture::{Form, Frame, Shape};
 use quorarium_core::session::Session;
 
 const LAPTOP: Frame = Frame { width: 1_366, height: 438 };

@@ -5,7 +5,7 @@ use quorarium_core::exercise::report::Report;
 use quorarium_core::exercise::script::play;
 use quorarium_core::exercise::suites::Suites;
 use quorarium_core::exercise::tester::Tester;
-use quorarium_core::render::stills::still::text;
+use quorarium_core::picture::stills::still::text;
 use quorarium_core::session::Session;
 
 const EXAMPLE: &str = include_str!("../../../content/exercises/viewstamped.js");

@@ -5,7 +5,7 @@ use quorarium_core::catalog::entries;
 use quorarium_core::find::Case;
 use quorarium_core::find::counterexample::Counterexample;
 use quorarium_core::find::still::counterexample;
-use quorarium_core::render::markup::stylesheet::{Theme, stylesheet};
+use quorarium_core::picture::markup::stylesheet::{Theme, stylesheet};
 
 #[test]
 #[ignore = "a sweep: cargo xtask sweep"]

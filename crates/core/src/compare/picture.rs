@@ -3,11 +3,11 @@
 
 use super::report::milliseconds;
 use super::{Comparison, Move, Run, transaction, uptime};
-use crate::render::layouts::stage;
-use crate::render::parts::font::Font;
-use crate::render::parts::target::Target;
-use crate::render::parts::viewpoint::{Seen, StageParams};
-use crate::render::{Anchor, Form, Length, Point, Shape, px};
+use crate::picture::layouts::stage;
+use crate::picture::parts::font::Font;
+use crate::picture::parts::target::Target;
+use crate::picture::parts::viewpoint::{Seen, StageParams};
+use crate::picture::{Anchor, Form, Length, Point, Shape, px};
 use crate::scenario::phrase::NodeVerb;
 use crate::scenario::statement::Statement;
 use crate::scene::{NodeScene, Scene};
@@ -335,9 +335,9 @@ fn ticks(scale: Scale, playhead: i32, shapes: &mut Vec<Shape>) {
 mod tests {
     use super::*;
     use crate::compare::presets;
-    use crate::render::Frame;
-    use crate::render::markup::svg;
-    use crate::render::parts::layout::Beside;
+    use crate::picture::Frame;
+    use crate::picture::markup::svg;
+    use crate::picture::parts::layout::Beside;
 
     fn comparison() -> Comparison {
         let named = presets::find_comparison("half-finished-write").expect("it is there");

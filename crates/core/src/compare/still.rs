@@ -4,10 +4,10 @@ use super::report::{milliseconds, status};
 use super::{Comparison, Run, picture, timeline};
 use crate::explain::sources::source_name;
 use crate::live::style_sheets;
-use crate::render::Frame;
-use crate::render::parts::layout::Beside;
-use crate::render::parts::viewpoint::StageParams;
-use crate::render::stills::flow::{BODY, Flow, MARGIN, MUTED, SMALL, STRONG, TITLE};
+use crate::picture::Frame;
+use crate::picture::parts::layout::Beside;
+use crate::picture::parts::viewpoint::StageParams;
+use crate::picture::stills::flow::{BODY, Flow, MARGIN, MUTED, SMALL, STRONG, TITLE};
 use quorarium_engine::protocol::time::Micros;
 use quorarium_engine::translation::{lookup, tr};
 
@@ -19,7 +19,7 @@ const CLUSTER: (i32, u32) = (360, 320);
 /// Draws the runs at an instant: as rows on the common clock, or as small clusters. Nothing that happens later is shown.
 ///
 /// Each run's session must be at [`Run::step_at`] of the instant. `style` is a sheet from
-/// [`stylesheet`](crate::render::markup::stylesheet::stylesheet).
+/// [`stylesheet`](crate::picture::markup::stylesheet::stylesheet).
 pub fn picture(
     comparison: &Comparison,
     at: Micros,
@@ -118,8 +118,8 @@ fn cluster(flow: &mut Flow, comparison: &Comparison, run: &Run, at: Micros) {
 mod tests {
     use super::*;
     use crate::compare::{COMPARISONS, find_comparison};
-    use crate::render::markup::stylesheet::{Theme, stylesheet};
-    use crate::render::test_support::assert_standalone;
+    use crate::picture::markup::stylesheet::{Theme, stylesheet};
+    use crate::picture::test_support::assert_standalone;
 
     fn still(text: &str, at: Option<u64>, shows_clusters: bool) -> String {
         let mut comparison = Comparison::open(text).unwrap();

@@ -6,9 +6,9 @@
 use super::formula::LETTERS;
 use super::measurement::{Point, Results};
 use super::{Experiment, Measure, Parameter, Setting, figure};
-use crate::render::parts::font::Font;
-use crate::render::parts::pen::PixelPen;
-use crate::render::{Form, Frame, Shape, px};
+use crate::picture::parts::font::Font;
+use crate::picture::parts::pen::PixelPen;
+use crate::picture::{Form, Frame, Shape, px};
 use crate::scenario::statement::Statement;
 use quorarium_engine::translation::{lookup, tr};
 use std::fmt::Write;

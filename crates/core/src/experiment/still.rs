@@ -3,14 +3,14 @@
 use super::measurement::Results;
 use super::{Experiment, figure};
 use crate::live::style_sheets;
-use crate::render::Frame;
-use crate::render::stills::flow::{Flow, MARGIN, MUTED, SMALL};
+use crate::picture::Frame;
+use crate::picture::stills::flow::{Flow, MARGIN, MUTED, SMALL};
 use quorarium_engine::translation::{lookup, tr};
 
 const STYLE: &str = style_sheets!("experiment-pictures.css");
 
 /// Draws the results so far under a title. `style` is a sheet from
-/// [`stylesheet`](crate::render::markup::stylesheet::stylesheet).
+/// [`stylesheet`](crate::picture::markup::stylesheet::stylesheet).
 pub fn picture(
     experiment: &Experiment,
     results: &Results,
@@ -83,8 +83,8 @@ fn context(experiment: &Experiment, results: &Results) -> String {
 mod tests {
     use super::*;
     use crate::experiment::measurement::Measurement;
-    use crate::render::markup::stylesheet::{Theme, stylesheet};
-    use crate::render::test_support::assert_standalone;
+    use crate::picture::markup::stylesheet::{Theme, stylesheet};
+    use crate::picture::test_support::assert_standalone;
 
     #[test]
     fn a_still_says_how_many_of_its_runs_are_done() {

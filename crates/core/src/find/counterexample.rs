@@ -1,12 +1,12 @@
 //! A counterexample step by step, next to the same schedule with the rule on.
 
 use super::Case;
-use crate::render::layouts::stage;
-use crate::render::parts::layout::Beside;
-use crate::render::parts::node::{kind_of, outline};
-use crate::render::parts::pen::PixelPen;
-use crate::render::parts::viewpoint::{Seen, StageParams};
-use crate::render::{Frame, Shape};
+use crate::picture::layouts::stage;
+use crate::picture::parts::layout::Beside;
+use crate::picture::parts::node::{kind_of, outline};
+use crate::picture::parts::pen::PixelPen;
+use crate::picture::parts::viewpoint::{Seen, StageParams};
+use crate::picture::{Frame, Shape};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse;
 use crate::scenario::statement::Statement;

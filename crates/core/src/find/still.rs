@@ -7,9 +7,9 @@ use super::counterexample::Counterexample;
 use super::undecided::Undecided;
 use crate::explain::sources::source_name;
 use crate::live::style_sheets;
-use crate::render::Frame;
-use crate::render::charts::undecided;
-use crate::render::stills::flow::{BODY, Flow, MUTED, STRONG, TITLE};
+use crate::picture::Frame;
+use crate::picture::charts::undecided;
+use crate::picture::stills::flow::{BODY, Flow, MUTED, STRONG, TITLE};
 use quorarium_engine::model_checker::VALUES;
 use quorarium_engine::translation::{lookup, tr};
 
@@ -28,7 +28,7 @@ const DIAGRAM_STYLE: &str = ".way{fill:none;stroke:var(--ink-2);stroke-width:3}.
 const CLUSTER: (i32, u32) = (420, 380);
 
 /// Draws a counterexample as a diagram with both endings, in which `step` is highlighted, or as the two clusters after
-/// that step. `style` is a sheet from [`stylesheet`](crate::render::markup::stylesheet::stylesheet).
+/// that step. `style` is a sheet from [`stylesheet`](crate::picture::markup::stylesheet::stylesheet).
 pub fn counterexample(
     case: &Case,
     found: &Counterexample,
@@ -97,7 +97,7 @@ fn cluster(flow: &mut Flow, found: &Counterexample, step: u64, is_on: bool) {
 }
 
 /// Draws the adversary's run up to a step. `style` is a sheet from
-/// [`stylesheet`](crate::render::markup::stylesheet::stylesheet).
+/// [`stylesheet`](crate::picture::markup::stylesheet::stylesheet).
 pub fn adversary(run: &Undecided, step: usize, width: u32, style: &str) -> String {
     let step = step.clamp(Undecided::FIRST, run.moments.len());
     let (now, headline) = (run.at(step), run.headline(step));
@@ -138,8 +138,8 @@ pub fn verdict(title: &str, headline: &str, lines: &[String], width: u32, style:
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::render::markup::stylesheet::{Theme, stylesheet};
-    use crate::render::test_support::assert_standalone;
+    use crate::picture::markup::stylesheet::{Theme, stylesheet};
+    use crate::picture::test_support::assert_standalone;
 
     #[test]
     fn the_adversary_is_drawn_at_the_nearest_step_that_exists() {

@@ -2,7 +2,7 @@
 
 mod moves;
 
-use crate::render::charts::undecided::Mark;
+use crate::picture::charts::undecided::Mark;
 use crate::scene::{Scene, scene};
 use crate::session::exporting::swarm_export;
 use crate::session::opening::open::open_scenario;

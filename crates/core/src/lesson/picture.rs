@@ -1,7 +1,7 @@
 //! A part's choice of what its picture shows.
 
 use crate::link::View;
-use crate::render::marks::emphasis::{ABOUT, Emphasis};
+use crate::picture::marks::emphasis::{ABOUT, Emphasis};
 use crate::scenario::picture_parts::Part;
 use serde::{Deserialize, Serialize};
 

@@ -1,6 +1,6 @@
 //! Prose as data: paragraphs, the targets that their words point at, and the values that are filled in.
 
-use crate::render::parts::target::Target;
+use crate::picture::parts::target::Target;
 use crate::scenario::condition::Expr;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::evaluate::Facts;

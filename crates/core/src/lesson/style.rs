@@ -5,8 +5,8 @@
 
 use super::overview::Overview;
 use super::{Block, Detail, Lesson, Part};
-use crate::render::layouts::description::Description;
-use crate::render::layouts::plain::renamed;
+use crate::picture::layouts::description::Description;
+use crate::picture::layouts::plain::renamed;
 use serde::{Deserialize, Serialize};
 
 /// The key under which an overview's names list each client that is a person, so that the format of compiled lessons stays the

@@ -1,10 +1,10 @@
 //! The figure of a problem as shapes, and in words for readers who cannot see it.
 
 use super::problem::{Figure, LogRow, Node, Operation, Side};
-use crate::render::parts::font::Font;
-use crate::render::parts::pen::PixelPen;
-use crate::render::stills::flow::{Flow, MUTED};
-use crate::render::{Form, hue};
+use crate::picture::parts::font::Font;
+use crate::picture::parts::pen::PixelPen;
+use crate::picture::stills::flow::{Flow, MUTED};
+use crate::picture::{Form, hue};
 use quorarium_engine::protocol::epoch::Epoch;
 use quorarium_engine::translation::tr;
 

@@ -3,12 +3,12 @@
 use super::drawing::{describe, draw};
 use super::problem::{Message, Part, Problem};
 use crate::live::style_sheets;
-use crate::render::stills::flow::{BODY, Flow, STRONG};
+use crate::picture::stills::flow::{BODY, Flow, STRONG};
 
 const STYLE: &str = style_sheets!("practice-pictures.css");
 
 /// Draws the question, the figure and the choices. `style` is a sheet from
-/// [`stylesheet`](crate::render::markup::stylesheet::stylesheet).
+/// [`stylesheet`](crate::picture::markup::stylesheet::stylesheet).
 pub fn picture(problem: &Problem, width: u32, style: &str) -> String {
     let mut flow = Flow::still(&problem.question, &problem.assumptions, width);
     flow.height += 20;

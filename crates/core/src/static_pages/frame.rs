@@ -3,7 +3,7 @@
 use super::File;
 use crate::language::ENGLISH;
 use crate::live::style_sheets;
-use crate::render::markup::stylesheet;
+use crate::picture::markup::stylesheet;
 use crate::text::escaped;
 use quorarium_engine::translation::tr;
 

@@ -13,7 +13,7 @@ use super::frame::{Address, Page};
 use super::{File, preview};
 use crate::language::ENGLISH;
 use crate::live::style_sheets;
-use crate::render::markup::stylesheet;
+use crate::picture::markup::stylesheet;
 use article::Article;
 use contents::{Entry, Group};
 use links::Destinations;

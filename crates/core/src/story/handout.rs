@@ -67,8 +67,8 @@ impl Handout {
 
         for mut entry in entries(&session, &session.branches()[0].name) {
             session.perform(&entry.place.statement()).ok()?;
-            title =
-                title.or_else(|| Some(crate::render::stills::still::heading(&session).to_string()));
+            title = title
+                .or_else(|| Some(crate::picture::stills::still::heading(&session).to_string()));
             let figures = Figures::new(&session, &entry);
             if entry.detail.as_deref() == Some("") {
                 let told = session.tell(entry.place.step, entry.place.step).pop();
@@ -99,7 +99,7 @@ impl Handout {
     /// A whole document. `fonts` has its `@font-face` rules.
     #[cfg(not(target_arch = "wasm32"))]
     pub fn document(&self, options: Options, fonts: &str) -> String {
-        use crate::render::markup::stylesheet::{Theme, of_any_document};
+        use crate::picture::markup::stylesheet::{Theme, of_any_document};
 
         let style = of_any_document(fonts, Theme::Light, STYLE);
         format!(

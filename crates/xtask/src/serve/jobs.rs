@@ -105,7 +105,7 @@ mod tests {
     fn a_page_rebuilds_only_the_web_app_and_shared_code_rebuilds_both_programs() {
         assert_eq!(after_edit("src/web/lab/page.rs").rust, [Rust::WebApp]);
         for path in [
-            "crates/core/src/render/layouts/stage.rs",
+            "crates/core/src/picture/layouts/stage.rs",
             "crates/engine/src/sim.rs",
             "build.rs",
             "Cargo.lock",

@@ -1,7 +1,7 @@
 //! Tests of what a lab says about consequences, heartbeats, rules that are off, and leaving a scenario.
 
 use super::*;
-use quorarium_core::render::stills::still;
+use quorarium_core::picture::stills::still;
 use quorarium_core::session::opening::open::open_within;
 
 /// B leads term 1 and is partitioned into the minority. Both sides have a leader, and each has received a write.
@@ -65,7 +65,7 @@ fn an_overwritten_entry_pauses_playback_and_stays_marked_until_the_next_action()
         play(&mut lab);
         assert!(headline(&lab).ends_with("'s uncommitted entry is overwritten."));
         let shown = lab.run.shown.scene.clone();
-        let timeline = quorarium_core::render::layouts::timeline::of(
+        let timeline = quorarium_core::picture::layouts::timeline::of(
             lab.run.session(),
             &shown,
             &[],

@@ -12,7 +12,7 @@ mod tests;
 use super::LabState;
 use quorarium_core::console::{Line, Rejection};
 use quorarium_core::link::View;
-use quorarium_core::render::layouts::stage::{self, Stage};
+use quorarium_core::picture::layouts::stage::{self, Stage};
 use quorarium_core::scenario::statement::RECIPE;
 use quorarium_engine::protocol::cluster::NodeId;
 

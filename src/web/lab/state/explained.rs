@@ -3,7 +3,7 @@
 use super::run::LabRun;
 use quorarium_core::explain::stall::{RollCall, Subject, WhyNot};
 use quorarium_core::explain::why::{About, Quorum, Why};
-use quorarium_core::render::parts::target::Target;
+use quorarium_core::picture::parts::target::Target;
 use quorarium_core::scene::Scene;
 use quorarium_core::session::Session;
 use std::rc::Rc;

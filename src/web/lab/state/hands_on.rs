@@ -4,7 +4,7 @@ use super::{LabState, input};
 use crate::web::action::UiAction;
 use quorarium_core::explain::stall::Wording;
 use quorarium_core::lesson::Control;
-use quorarium_core::render::parts::target::Target;
+use quorarium_core::picture::parts::target::Target;
 use quorarium_core::session::resolving::moves::{Actor, InvitedMove, Move};
 use quorarium_core::session::typed_line::READER;
 

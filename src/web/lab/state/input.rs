@@ -3,7 +3,7 @@
 use super::LabState;
 use super::run::LabRun;
 use crate::web::action::{Sheet, UiAction};
-use quorarium_core::render::parts::target::Target;
+use quorarium_core::picture::parts::target::Target;
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::scenario::word::Word;
 use quorarium_core::scene::Scene;

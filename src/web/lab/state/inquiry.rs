@@ -8,7 +8,7 @@ use super::stall_line::Stalls;
 use crate::web::action::Panel;
 use quorarium_core::explain::stall::Subject;
 use quorarium_core::explain::why::About;
-use quorarium_core::render::parts::target::Target;
+use quorarium_core::picture::parts::target::Target;
 
 /// How much an answer may give away.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]

@@ -2,7 +2,7 @@
 //! message's menu of lies.
 
 use super::{LabState, suggestions};
-use quorarium_core::render::parts::target::Target;
+use quorarium_core::picture::parts::target::Target;
 use quorarium_core::scenario::phrase::NodeVerb;
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::scenario::word::Word;

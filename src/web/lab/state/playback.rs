@@ -6,7 +6,7 @@ use super::run::LabRun;
 use super::transition::Transition;
 use crate::web::crash;
 use crate::web::pace::{Advance, Pace, STILL_MS, Speed};
-use quorarium_core::render::parts::message::Flights;
+use quorarium_core::picture::parts::message::Flights;
 use quorarium_core::scene::Scene;
 use quorarium_core::session::pacing::traffic::{Tempo, Traffic};
 use quorarium_core::session::pacing::watching;

@@ -4,7 +4,7 @@ use super::explained::Explained;
 use super::stall_line::StallLine;
 use super::view_model::{TraceCache, ViewModel};
 use quorarium_core::explain::explanation::Explanation;
-use quorarium_core::render::layouts::stage::{self, Stage};
+use quorarium_core::picture::layouts::stage::{self, Stage};
 use quorarium_core::scene::NodeScene;
 use quorarium_core::scene::consequences::LostWrite;
 use quorarium_core::session::Session;

@@ -5,8 +5,8 @@ use super::offers::bubble::{acts, sentence};
 use crate::web::icons;
 use crate::web::lab::state::LabState;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::render::layouts::description::Description;
-use quorarium_core::render::parts::target::Target;
+use quorarium_core::picture::layouts::description::Description;
+use quorarium_core::picture::parts::target::Target;
 use quorarium_engine::translation::tr;
 use yew::prelude::*;
 

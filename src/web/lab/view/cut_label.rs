@@ -6,7 +6,7 @@ use super::tags::Tag;
 use crate::web::icons;
 use crate::web::lab::state::LabState;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::render::parts::target::Target;
+use quorarium_core::picture::parts::target::Target;
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::translation::tr;
 use yew::prelude::*;

@@ -2,8 +2,8 @@
 
 use super::drag;
 use super::stroke::Cut;
-use quorarium_core::render::parts::target::Target;
-use quorarium_core::render::{Anchor, Form, Frame, Length, Point, Shape, px};
+use quorarium_core::picture::parts::target::Target;
+use quorarium_core::picture::{Anchor, Form, Frame, Length, Point, Shape, px};
 use quorarium_core::scene::Scene;
 use quorarium_engine::protocol::cluster::NodeSet;
 use quorarium_engine::translation::{displayed, tr};

@@ -1,8 +1,8 @@
 //! The geometry of drag gestures. Dragging a message along its path delays or delivers it, and dragging it off the path
 //! drops it.
 
-use quorarium_core::render::Point;
-use quorarium_core::render::parts::layout::length;
+use quorarium_core::picture::Point;
+use quorarium_core::picture::parts::layout::length;
 use quorarium_engine::protocol::time::Micros;
 
 /// A drag shorter than this many tenths of a pixel counts as a click.

@@ -15,7 +15,7 @@ use crate::web::lab::state::LabState;
 use crate::web::widgets::buttons::{close_button, segment};
 use crate::web::widgets::memo::memo;
 use quorarium_core::link::View;
-use quorarium_core::render::parts::target::Target;
+use quorarium_core::picture::parts::target::Target;
 use quorarium_core::scene::Scene;
 use quorarium_engine::protocol::command::written;
 use quorarium_engine::translation::{displayed, tr};

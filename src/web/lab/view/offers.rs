@@ -7,7 +7,7 @@ mod tests;
 use crate::web::icons as icon;
 use crate::web::lab::state::LabState;
 use quorarium_core::lesson::Control;
-use quorarium_core::render::parts::target::Target;
+use quorarium_core::picture::parts::target::Target;
 use quorarium_core::scenario::phrase::NodeVerb;
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::scenario::word::Word;

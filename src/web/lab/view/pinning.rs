@@ -1,6 +1,6 @@
 //! Puts tags and bubbles next to what they are about. It measures the drawn shapes, so it works for every picture and zoom.
 
-use quorarium_core::render::parts::target::Target;
+use quorarium_core::picture::parts::target::Target;
 use quorarium_engine::protocol::cluster::NodeSet;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};

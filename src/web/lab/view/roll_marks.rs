@@ -2,9 +2,9 @@
 
 use crate::web::lab::state::LabState;
 use quorarium_core::explain::stall::RollCall;
-use quorarium_core::render::Shape;
-use quorarium_core::render::layouts::roll_call;
-use quorarium_core::render::parts::layout::Layout;
+use quorarium_core::picture::Shape;
+use quorarium_core::picture::layouts::roll_call;
+use quorarium_core::picture::parts::layout::Layout;
 use quorarium_core::scene::Scene;
 use std::rc::Rc;
 

@@ -4,9 +4,9 @@ pub mod guide;
 #[cfg(test)]
 mod tests;
 
-use quorarium_core::render::parts::layout::length;
-use quorarium_core::render::parts::target::Target;
-use quorarium_core::render::{Form, Point, Shape};
+use quorarium_core::picture::parts::layout::length;
+use quorarium_core::picture::parts::target::Target;
+use quorarium_core::picture::{Form, Point, Shape};
 use quorarium_core::scene::Scene;
 use quorarium_engine::protocol::cluster::{Cluster, NodeId, NodeSet};
 

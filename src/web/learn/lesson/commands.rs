@@ -15,7 +15,7 @@ use crate::web::player::Playable;
 use crate::web::player::page::Destination;
 use quorarium_core::lesson::player::{Player, statements};
 use quorarium_core::lesson::prose::resolve_target;
-use quorarium_core::render::parts::target::Target;
+use quorarium_core::picture::parts::target::Target;
 use quorarium_core::session::Session;
 
 impl LabLesson {

@@ -14,7 +14,7 @@ use quorarium_core::lesson::course::Overview;
 use quorarium_core::lesson::player::{Pending, Player, statements};
 use quorarium_core::lesson::{Control, Detail};
 use quorarium_core::link::View;
-use quorarium_core::render::parts::target::Target;
+use quorarium_core::picture::parts::target::Target;
 use quorarium_core::scenario::picture_parts::Part;
 use quorarium_core::scene::consequences::{rules_off_label, violations_label};
 use quorarium_engine::protocol::invariant;

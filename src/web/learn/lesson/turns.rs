@@ -7,7 +7,7 @@ use crate::web::lab::state::sharing::LabTask;
 use crate::web::lab::state::suggestions::repairs;
 use crate::web::pace::Speed;
 use quorarium_core::explain::stall::Writer;
-use quorarium_core::render::parts::target::Target;
+use quorarium_core::picture::parts::target::Target;
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::session::typed_line::READER;
 use quorarium_engine::translation::tr;

@@ -5,7 +5,7 @@ use super::judgment::Judgment;
 use super::operation::Verb;
 use super::row::{Call, Notation, printed};
 use super::timing::{self, Ties};
-use crate::render::charts::client_history::{Account, Drawn, draw_all};
+use crate::picture::charts::client_history::{Account, Drawn, draw_all};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::session::past::client_history::ClientHistory;
 use quorarium_engine::translation::tr;

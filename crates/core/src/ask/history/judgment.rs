@@ -3,7 +3,7 @@
 use super::answer::PossibleValues;
 use super::row::Call;
 use super::search::{self, Outcome};
-use crate::render::charts::client_history::Account;
+use crate::picture::charts::client_history::Account;
 use crate::session::past::client_history::ClientHistory;
 use quorarium_engine::sim::linearize::Finding;
 use quorarium_engine::translation::tr;

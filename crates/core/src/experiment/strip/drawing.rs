@@ -3,9 +3,9 @@
 use super::{Piece, Strip};
 use crate::experiment::figure;
 use crate::experiment::plot::handle;
-use crate::render::parts::node;
-use crate::render::parts::pen::PixelPen;
-use crate::render::{Frame, Shape};
+use crate::picture::parts::node;
+use crate::picture::parts::pen::PixelPen;
+use crate::picture::{Frame, Shape};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::inspect::Glyph;
 use quorarium_engine::translation::tr;

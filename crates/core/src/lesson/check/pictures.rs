@@ -3,8 +3,8 @@
 
 use crate::lesson::Block;
 use crate::lesson::player::{Pending, PlayError, Player, ShownBlock};
-use crate::render::layouts::invitation;
-use crate::render::marks::emphasis::Emphasis;
+use crate::picture::layouts::invitation;
+use crate::picture::marks::emphasis::Emphasis;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scene::Scene;
 use crate::session::resolving::moves::InvitedMove;

@@ -3,8 +3,8 @@
 use super::super::prose::{Inline, plain};
 use super::super::{Block, Control, Picture};
 use super::blocks::Reader;
-use crate::render::charts::diagram::{DIAGRAMS, Diagram};
-use crate::render::marks::emphasis::ABOUT;
+use crate::picture::charts::diagram::{DIAGRAMS, Diagram};
+use crate::picture::marks::emphasis::ABOUT;
 use crate::scenario::word::did_you_mean;
 use quorarium_engine::protocol::profile::Workload;
 use quorarium_engine::wording::and_list;

@@ -6,7 +6,7 @@ use crate::lesson::overview::Kind;
 use crate::lesson::picture::{NODE, VARIABLE, WITH, WITHOUT};
 use crate::lesson::prose::plain;
 use crate::lesson::{Block, Detail, Part};
-use crate::render::layouts::plain::variables::Source;
+use crate::picture::layouts::plain::variables::Source;
 use crate::scenario::drawing::{PictureChoice, PictureKind};
 use crate::scenario::picture_parts;
 use crate::scenario::statement::Statement;

@@ -3,7 +3,7 @@
 use super::{Pending, Player, statements};
 use crate::lesson::picture::{NODE, VARIABLE, WITH, WITHOUT};
 use crate::lesson::{Block, Detail, Picture};
-use crate::render::layouts::description::Description;
+use crate::picture::layouts::description::Description;
 use crate::scenario::drawing::{PictureChoice, PictureKind};
 use crate::scenario::parse::parse_statement;
 use crate::scenario::picture_parts::{Part, Parts};

@@ -5,8 +5,8 @@ use super::super::{Block, Control, Detail, Picture};
 use super::{Pending, Player, ShownBlock};
 use crate::lesson::overview::belongs_to_caption;
 use crate::link::View;
-use crate::render::marks::emphasis::Emphasis;
-use crate::render::parts::target::Target;
+use crate::picture::marks::emphasis::Emphasis;
+use crate::picture::parts::target::Target;
 use crate::session::Session;
 use quorarium_engine::multi_raft::descriptor::RangeId;
 

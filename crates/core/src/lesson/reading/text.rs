@@ -4,7 +4,7 @@ use super::Reading;
 use crate::lesson::Block;
 use crate::lesson::passage::{Kind, Passage};
 use crate::lesson::prose::{LinkTarget, Prose, resolve_target, targets};
-use crate::render::parts::target::Target;
+use crate::picture::parts::target::Target;
 use crate::session::Session;
 use quorarium_engine::wording::width_in_letters;
 

@@ -3,10 +3,10 @@
 use super::Kind;
 use super::images::Images;
 use super::picture::{assemble, describe};
-use crate::render::layouts::description::Assembled;
-use crate::render::markup::flip_book::FlipBook;
-use crate::render::stills::flow::MUTED;
-use crate::render::{Frame, Shape};
+use crate::picture::layouts::description::Assembled;
+use crate::picture::markup::flip_book::FlipBook;
+use crate::picture::stills::flow::MUTED;
+use crate::picture::{Frame, Shape};
 use crate::session::pacing::traffic::{Tempo, Traffic};
 use crate::session::pacing::watching::{reading_ms, skipped_in_story};
 use quorarium_engine::protocol::time::Micros;

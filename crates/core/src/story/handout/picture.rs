@@ -1,13 +1,13 @@
 //! Draws the picture of a stop, as it looks on a slide.
 
 use super::{Entry, Kind};
-use crate::render::charts::client_history;
-use crate::render::layouts::description::{Assembled, Description};
-use crate::render::layouts::stage;
-use crate::render::marks::emphasis::Emphasis;
-use crate::render::markup::svg;
-use crate::render::parts::layout::Beside;
-use crate::render::{Frame, Shape};
+use crate::picture::charts::client_history;
+use crate::picture::layouts::description::{Assembled, Description};
+use crate::picture::layouts::stage;
+use crate::picture::marks::emphasis::Emphasis;
+use crate::picture::markup::svg;
+use crate::picture::parts::layout::Beside;
+use crate::picture::{Frame, Shape};
 use crate::scenario::drawing::PictureKind;
 use crate::session::Session;
 use crate::session::past::client_history::ClientHistory;

@@ -8,7 +8,7 @@ use crate::web::lab::state::{LabState, fresh_text};
 use quorarium_core::catalog::custom::is_custom;
 use quorarium_core::catalog::entries;
 use quorarium_core::link::ready::READY_LABS;
-use quorarium_core::render::parts::target::Target;
+use quorarium_core::picture::parts::target::Target;
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_engine::sim::event::EventKind;
 

@@ -7,8 +7,8 @@ use crate::web::lab::state::sharing::ScenarioText;
 use crate::web::lab::state::{LabState, open_session};
 use quorarium_core::link::Link;
 use quorarium_core::link::figure::RestingStop;
+use quorarium_core::picture::parts::target::Target;
 use quorarium_core::presets;
-use quorarium_core::render::parts::target::Target;
 use quorarium_core::scenario::subject::Subject;
 
 const STORY: &str = "title Mine

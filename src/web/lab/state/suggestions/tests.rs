@@ -5,7 +5,7 @@ use crate::web::action::{Sheet, UiAction};
 use crate::web::lab::state::sharing::LabTask;
 use crate::web::lab::state::splits;
 use crate::web::pace::Speed;
-use quorarium_core::render::parts::target::Target;
+use quorarium_core::picture::parts::target::Target;
 use quorarium_core::session::opening::open::open_within;
 
 /// Opens a lab on a scenario whose lines are separated by semicolons.

@@ -15,7 +15,7 @@ use quorarium_core::ask::roll_call::fate;
 use quorarium_core::ask::search::{Row, Search, Verdict};
 use quorarium_core::explain::sources::source_name;
 use quorarium_core::find::reach::Ending;
-use quorarium_core::render::layouts::roll_call::hue;
+use quorarium_core::picture::layouts::roll_call::hue;
 use quorarium_engine::protocol::theorems::Vote;
 use quorarium_engine::translation::tr;
 use yew::prelude::*;

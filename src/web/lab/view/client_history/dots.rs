@@ -1,8 +1,8 @@
 //! Lets the reader place a dot on each bar of a client history, with the pointer or the keyboard.
 
 use crate::web::widgets::memo::memo_keyed;
-use quorarium_core::render::Frame;
-use quorarium_core::render::charts::client_history::dots::{Board, Dots, Track};
+use quorarium_core::picture::Frame;
+use quorarium_core::picture::charts::client_history::dots::{Board, Dots, Track};
 use quorarium_core::session::past::client_history::ClientHistory;
 use quorarium_engine::translation::{DisplayNames, NameScope, tr};
 use web_sys::Element;

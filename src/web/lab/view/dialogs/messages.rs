@@ -1,7 +1,7 @@
 //! The list of messages in flight. With manual delivery, there can be more of them than the picture has room to label.
 
 use crate::web::lab::state::LabState;
-use quorarium_core::render::parts::target::Target;
+use quorarium_core::picture::parts::target::Target;
 use quorarium_core::scene::MessageScene;
 use quorarium_engine::translation::tr;
 use yew::prelude::*;

@@ -5,7 +5,7 @@ use crate::web::lab::state::suggestions::{free_client, next_proposal};
 use crate::web::widgets::field::Field;
 use crate::web::widgets::memo::memo;
 use quorarium_core::catalog::find_protocol;
-use quorarium_core::render::layouts::stage::default_server;
+use quorarium_core::picture::layouts::stage::default_server;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::translation::tr;
 use std::collections::BTreeSet;

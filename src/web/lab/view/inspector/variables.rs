@@ -1,8 +1,8 @@
 //! Shows one node's variables, with the names that the paper uses. Those on its disk come first.
 
 use crate::web::widgets::memo::Memo;
-use quorarium_core::render::layouts::plain::renamed;
-use quorarium_core::render::parts::target::Target;
+use quorarium_core::picture::layouts::plain::renamed;
+use quorarium_core::picture::parts::target::Target;
 use quorarium_core::scene::{NodeScene, TimerScene};
 use quorarium_engine::sim::world::queries::NodeVariable;
 use quorarium_engine::translation::{lookup, tr};

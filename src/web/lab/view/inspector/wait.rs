@@ -2,8 +2,8 @@
 
 use crate::web::widgets::memo::memo;
 use quorarium_core::explain::stall::{Fate, Outlook, Remedy, Row, Wait, WhyNot};
-use quorarium_core::render::Point;
-use quorarium_core::render::layouts::roll_call;
+use quorarium_core::picture::Point;
+use quorarium_core::picture::layouts::roll_call;
 use quorarium_engine::translation::tr;
 use yew::prelude::*;
 

@@ -4,8 +4,8 @@ use super::bubble::{acts, sentence};
 use crate::web::action::UiAction;
 use crate::web::lab::state::LabState;
 use quorarium_core::lesson::Control;
-use quorarium_core::render::layouts::description::Description;
-use quorarium_core::render::parts::target::Target;
+use quorarium_core::picture::layouts::description::Description;
+use quorarium_core::picture::parts::target::Target;
 use quorarium_core::session::opening::open::open_scenario;
 
 const RAFT: &str = "cluster raft 3\ntimeout A\nsettle\n";

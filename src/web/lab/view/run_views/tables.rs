@@ -3,7 +3,7 @@
 use crate::web::widgets::memo::{Memo, memo};
 use crate::web::widgets::svg::Picture;
 use quorarium_core::explain::sources::source_name;
-use quorarium_core::render::layouts::ballots;
+use quorarium_core::picture::layouts::ballots;
 use quorarium_core::scene::{NodeScene, Scene};
 use quorarium_core::session::InvariantStatus;
 use quorarium_engine::protocol::headline::capitalised;

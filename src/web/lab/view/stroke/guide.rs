@@ -4,7 +4,7 @@
 //! that a cut works in only one direction.
 
 use super::{Cut, is_loop, whole_length};
-use quorarium_core::render::Point;
+use quorarium_core::picture::Point;
 
 /// How far a stroke may stray to either side of the line, in tenths of a pixel.
 const STRAY_MAX: i32 = 450;

@@ -1,9 +1,9 @@
 //! Draws strokes on the pictures that the labs really show.
 
 use super::*;
-use quorarium_core::render::Frame;
-use quorarium_core::render::layouts::description::Description;
-use quorarium_core::render::parts::layout::Beside;
+use quorarium_core::picture::Frame;
+use quorarium_core::picture::layouts::description::Description;
+use quorarium_core::picture::parts::layout::Beside;
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::open::open_scenario;
 use std::f64::consts::TAU;

@@ -1,0 +1,188 @@
+//! The parts that draw what a story is about, in place of the logs: a lock, a tree of data, pods, members or a load.
+//!
+//! Their code is a download of its own, so the rest of the picture reaches it only through a [`Subject`].
+
+mod bands;
+mod chips;
+mod configurations;
+mod locks;
+mod machines;
+mod people;
+mod pipe;
+mod signs;
+mod squares;
+mod terminal;
+mod tree;
+
+use super::footer;
+use super::plan::Plan;
+use super::route::Route;
+use crate::picture::Shape;
+use crate::picture::parts::layout::{Bounds, tenths};
+use crate::scenario::picture_parts::Part;
+use crate::scene::{MessageEnd, MessageScene, Scene};
+use crate::services::copies::Copies;
+use crate::services::etcd;
+use crate::session::Session;
+use quorarium_engine::protocol::deferred::Deferred;
+use quorarium_engine::protocol::time::Micros;
+
+/// The width in pixels below which a subject is arranged from top to bottom, and below which it has to be scaled down.
+const UPRIGHT: u32 = 600;
+const NARROWEST: u32 = 350;
+
+/// The greatest width of a subject, and the most that it grows beyond its least height, in multiples of the font size.
+const WIDEST: i32 = 58;
+const GROWTH: i32 = 13;
+
+/// The space around a subject.
+const MARGIN: i32 = 50;
+
+/// The functions that draw one part.
+pub(super) struct Subject {
+    part: Part,
+    prepare: fn(&mut Scene, &Session),
+    pub arrange: fn(&mut Plan),
+    /// The route of a link between two ends in bands, or of this message.
+    pub route: fn(&Plan, [&MessageEnd; 2], Option<&MessageScene>) -> Option<Route>,
+    /// The path on a message's token, if it is not the usual arrow.
+    pub mark: fn(&Plan, &MessageScene) -> Option<&'static str>,
+    /// Draws everything but the servers and the messages, at this time.
+    pub draw: fn(&mut Plan, Micros) -> Layers,
+}
+
+/// The shapes below the links and the messages' trails, and those above them.
+#[derive(Default)]
+pub(super) struct Layers {
+    pub back: Vec<Shape>,
+    pub front: Vec<Shape>,
+}
+
+impl Layers {
+    /// The shapes' labels, which together describe the subject.
+    pub fn words(self) -> Vec<String> {
+        let shapes = self.back.into_iter().chain(self.front);
+        shapes.filter_map(|shape| Some(shape.label?.text)).collect()
+    }
+}
+
+static ALL: [&Subject; 5] =
+    [&locks::LOCKS, &tree::TREE, &machines::MACHINES, &configurations::CONFIGURATIONS, &pipe::PIPE];
+static CODE: Deferred<&[&Subject; 5]> = Deferred::new(&ALL);
+
+/// Makes the subjects available, and so makes their code a part of the caller's download.
+pub fn provide() {
+    CODE.provide(&ALL);
+}
+
+/// The subject that a scene's picture has, if its code has arrived.
+pub(super) fn of(scene: &Scene) -> Option<&'static Subject> {
+    CODE.get()?.iter().copied().find(|subject| scene.shows(subject.part))
+}
+
+/// Adds the contents of a plain picture, with or without a subject.
+pub(super) fn prepare(scene: &mut Scene, session: &Session) {
+    // A viewer's address can ask for a subject that the cluster cannot have.
+    match of(scene).filter(|subject| session.subject_parts().contains(&subject.part)) {
+        Some(subject) => (subject.prepare)(scene, session),
+        None => {
+            Part::SUBJECTS.iter().for_each(|part| scene.extras.settings.parts.set(*part, false));
+            session.add_plain_contents(scene);
+        }
+    }
+}
+
+/// Turns off the parts whose place a subject takes, and adds the contents, with all the clients that the story has.
+fn replace_logs(scene: &mut Scene, session: &Session) {
+    let settings = &mut scene.extras.settings;
+    for part in
+        [Part::Logs, Part::Indexes, Part::Stores, Part::Key, Part::LatestCard, Part::Changes]
+    {
+        settings.parts.set(part, false);
+        settings.reserved.parts.set(part, false);
+    }
+    for part in [Part::Clients, Part::IdleClients, Part::Requests] {
+        settings.parts.set(part, true);
+    }
+    settings.variables.clear();
+    settings.reserved.variables.clear();
+    session.add_plain_contents(scene);
+
+    let servers = copies(scene).map(|copies| {
+        Vec::from_iter(copies.readers.iter().map(|reader| (reader.client.index(), reader.server)))
+    });
+    for (client, server) in servers.unwrap_or_default() {
+        connect(scene, client, server.map(|server| server.index()));
+    }
+}
+
+/// Lets the line of a program end at this node.
+fn connect(scene: &mut Scene, program: usize, server: Option<usize>) {
+    let mut callers = scene.extras.contents.clients.iter_mut();
+    if let Some(caller) = callers.find(|caller| caller.end == MessageEnd::Node(program)) {
+        caller.node = server;
+    }
+}
+
+fn etcd_view(scene: &Scene) -> Option<&etcd::view::View> {
+    scene.service.as_ref()?.open()
+}
+
+fn copies(scene: &Scene) -> Option<&Copies> {
+    match scene.recipes() {
+        Some(view) => Some(&view.copies),
+        None => Some(&etcd_view(scene)?.copies),
+    }
+}
+
+/// True for a message that tells a client that its watch has fired.
+fn is_event(scene: &Scene, message: &MessageScene) -> bool {
+    copies(scene).is_some_and(|copies| copies.event_kind == message.kind)
+}
+
+/// A watch's eye travels to its client when the watch fires.
+fn event_mark(plan: &Plan, message: &MessageScene) -> Option<&'static str> {
+    is_event(plan.scene, message).then_some(signs::EYE)
+}
+
+fn is_upright(plan: &Plan) -> bool {
+    plan.frame.width < UPRIGHT
+}
+
+/// The left and the right edge of a subject.
+fn across(plan: &Plan) -> Bounds {
+    let whole = Bounds::of(plan.frame).padded(-MARGIN);
+    let margins = if is_upright(plan) { 0 } else { 3 * MARGIN };
+    Bounds::around(
+        whole.middle(),
+        (whole.width() - margins).min(plan.font.size * WIDEST),
+        whole.height(),
+    )
+}
+
+/// The height of the line below a subject, which names a violated invariant or has the tally.
+fn footer_height(plan: &Plan) -> i32 {
+    if plan.scene.reserves(Part::Count) { footer::height(plan) } else { plan.font.line() }
+}
+
+/// The area of a subject that needs at least this height. It grows with the frame up to a limit, and is then centered.
+fn area(plan: &Plan, least: i32) -> Bounds {
+    let room = tenths(plan.frame.height) - footer_height(plan) - 2 * MARGIN;
+    let height = room.clamp(least, least + plan.font.size * GROWTH);
+    let top = MARGIN + (room - height).max(0) / 2;
+    Bounds { top, bottom: top + height, ..across(plan) }
+}
+
+/// Records the heights of a subject that needs at least this one, and places the footer below it.
+fn take_area(plan: &mut Plan, least: i32) {
+    let (area, footer) = (area(plan, least), footer_height(plan));
+    plan.height = least + footer + 2 * MARGIN;
+    plan.natural_height = plan.height + plan.font.size * GROWTH * 2 / 3;
+    let (top, bottom) = (area.bottom + MARGIN / 2, area.bottom + footer);
+    plan.footer = Bounds { top, bottom, ..area.padded(-MARGIN) };
+
+    // A frame that is too low is enlarged in both directions, which also cures one that is too narrow.
+    if plan.frame.width < NARROWEST {
+        plan.height = plan.height.max(tenths(plan.frame.height) + 1);
+    }
+}
