@@ -2,8 +2,8 @@
 //! if its row has no room for that word.
 
 use crate::picture::parts::font::Font;
+use crate::picture::parts::free_space::{Room, around};
 use crate::picture::parts::layout::{Bounds, Layout, count, tenths};
-use crate::picture::parts::room::{Room, around};
 use crate::picture::parts::rows::struck_word_key;
 use crate::picture::parts::table::Tally;
 use crate::picture::parts::{client, docks, figures, node};

@@ -1,9 +1,9 @@
 //! Places and draws the clients of a protocol, each with its last command and the reply.
 
 use super::font::Font;
+use super::free_space::Room;
 use super::layout::{Bounds, Layout, count, length, tenths};
 use super::node::{self};
-use super::room::Room;
 use crate::picture::{Anchor, Form, Point, Shape};
 use crate::scene::{ClientScene, Scene};
 use quorarium_engine::protocol::command::written;

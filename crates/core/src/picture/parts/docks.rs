@@ -3,8 +3,8 @@
 //! A stage that has room gives each node a dock next to it. Otherwise all nodes share one dock,
 //! whose card names its sender.
 
+use super::free_space::Room;
 use super::layout::{Bounds, Layout, tenths};
-use super::room::Room;
 use super::{key, node};
 use crate::picture::Point;
 use crate::scene::MessageEnd;

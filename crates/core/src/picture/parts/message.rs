@@ -17,8 +17,8 @@ mod words;
 
 pub(in crate::picture) use card::tail;
 
+use super::free_space::Room;
 use super::layout::Layout;
-use super::room::Room;
 use crate::picture::Shape;
 use crate::scene::{MessageEnd, MessageScene, Scene};
 use crate::session::pacing::traffic::Trip;

@@ -5,9 +5,9 @@ use crate::picture::layouts::space_time::arrows::outcome;
 use crate::picture::layouts::space_time::labels::Label;
 use crate::picture::layouts::space_time::lanes::Lanes;
 use crate::picture::parts::font::Font;
+use crate::picture::parts::free_space::Room;
 use crate::picture::parts::layout::Bounds;
 use crate::picture::parts::node::shortened;
-use crate::picture::parts::room::Room;
 use crate::picture::{Anchor, Point, Shape};
 use quorarium_engine::sim::event::EventKind;
 
