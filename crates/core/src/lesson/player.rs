@@ -4,6 +4,7 @@
 //! author's script produces, whatever the reader did in the previous part, so that the prose stays true. Within a part the
 //! reader may do anything. Goals come last in a part, and nothing depends on them.
 
+mod challenge;
 mod description;
 mod detours;
 mod latency;
@@ -16,7 +17,6 @@ mod script;
 mod setback;
 mod stage;
 mod trial;
-mod turn;
 mod view;
 
 pub use rewind::{ReaderAction, Rewind, actions_since};
@@ -62,7 +62,7 @@ pub struct Player {
     slider_branches: Vec<String>,
     /// The latest judgment of an attempt that has gone wrong.
     review: Option<Rc<setback::Review>>,
-    moves: turn::Moves,
+    moves: challenge::Moves,
     wrong: Vec<PlayError>,
     /// What the stops of the part draw, once a plain picture has needed that.
     reserved: Rc<OnceCell<Reserved>>,
@@ -138,7 +138,7 @@ impl Player {
             slid: None,
             slider_branches: Vec::new(),
             review: None,
-            moves: turn::Moves::default(),
+            moves: challenge::Moves::default(),
             wrong: Vec::new(),
             reserved: Rc::default(),
         };
