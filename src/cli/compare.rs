@@ -3,7 +3,7 @@
 use super::input::{Input, Limits};
 use super::strict::Strict;
 use super::{Failure, waiting};
-use quorarium_core::compare::{Comparison, report};
+use quorarium_core::tools::compare::{Comparison, report};
 use std::path::Path;
 
 pub fn report(file: &Path, limits: Limits, strict: Strict) -> Result<String, Failure> {

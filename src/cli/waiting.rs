@@ -4,9 +4,9 @@
 
 use super::Failure;
 use super::input::{Input, quote_with_reason};
-use quorarium_core::compare::failed_column;
 use quorarium_core::scenario::diagnostic::{Cause, Diagnostic};
 use quorarium_core::session::reporting::runner::Played;
+use quorarium_core::tools::compare::failed_column;
 
 /// The reason for a scenario's failure. The runner stops at the line that fails, so its session is still there.
 pub fn of_scenario(played: &Played) -> Option<String> {

@@ -1,12 +1,12 @@
 //! The headlines: each is short, each is reached by a scenario that the page has, and no protocol has too few.
 
 use quorarium_core::catalog;
-use quorarium_core::compare::{COMPARISONS, Comparison};
 use quorarium_core::lesson::compile;
 use quorarium_core::lesson::player::{Pending, Player};
 use quorarium_core::presets::{PRESETS, named};
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::open;
+use quorarium_core::tools::compare::{COMPARISONS, Comparison};
 use quorarium_engine::protocol::headline::in_words;
 use std::collections::BTreeSet;
 use std::fs;

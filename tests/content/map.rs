@@ -1,10 +1,10 @@
 //! Checks `content/map.toml`: it leaves nothing without a lesson, and names only what exists.
 
 use quorarium_core::catalog;
-use quorarium_core::compare::COMPARISONS;
 use quorarium_core::lesson::course::{CHALLENGES, FILES, lessons};
 use quorarium_core::lesson::map::{self, Taught};
 use quorarium_core::presets::{self, Preset};
+use quorarium_core::tools::compare::COMPARISONS;
 use quorarium_engine::protocol::rule::{Rule, Switch};
 
 /// The protocols whose switchable rules all need a lesson. Other rules may fall back on the lesson of their lab.

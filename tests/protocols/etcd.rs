@@ -1,8 +1,8 @@
 //! etcd as any cluster: what bad input gets, and that links, stills, comparisons and `--json` work on it.
 
-use quorarium_core::compare::Comparison;
 use quorarium_core::picture::stills::{mermaid, still};
 use quorarium_core::session::reporting::runner::{end_of_scenario, run_scenario};
+use quorarium_core::tools::compare::Comparison;
 
 const SET_UP: &str = "cluster raft 3\nset machine etcd\nkubernetes\ntimeout A\nrun 100ms\n";
 

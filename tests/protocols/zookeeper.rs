@@ -1,8 +1,8 @@
 //! ZooKeeper as any cluster: what bad input gets, and that links, stills, comparisons and `--json` work on it.
 
-use quorarium_core::compare::Comparison;
 use quorarium_core::picture::stills::{mermaid, still};
 use quorarium_core::session::reporting::runner::{end_of_scenario, run_scenario};
+use quorarium_core::tools::compare::Comparison;
 
 #[test]
 fn what_cannot_be_is_refused_with_its_place_and_with_what_can() {

@@ -1,10 +1,10 @@
 //! Comparisons: one script on several protocols, what became of the watched command, and what each command cost.
 
-use quorarium_core::compare::answer::finding;
-use quorarium_core::compare::{
+use quorarium_core::session::past::cost::Cost;
+use quorarium_core::tools::compare::answer::finding;
+use quorarium_core::tools::compare::{
     COMPARISONS, Comparison, Run, find_comparison, report, still, with_seed,
 };
-use quorarium_core::session::past::cost::Cost;
 use quorarium_engine::protocol::time::Micros;
 
 fn open(name: &str) -> Comparison {
@@ -343,7 +343,7 @@ fn the_table_tells_what_each_command_cost_in_each_column() {
 #[test]
 fn every_built_in_comparison_answers_its_question_and_not_before_it_is_known() {
     let mut answers = Vec::new();
-    for preset in quorarium_core::compare::COMPARISONS {
+    for preset in quorarium_core::tools::compare::COMPARISONS {
         let mut comparison = Comparison::open(preset.text).unwrap();
         for run in &comparison.runs {
             answers.push(finding(&comparison, run).unwrap().sentence());
@@ -382,12 +382,13 @@ fn every_built_in_comparison_answers_its_question_and_not_before_it_is_known() {
 
 #[test]
 fn a_stale_leader_and_its_successor_are_drawn_in_two_lanes() {
-    let text = quorarium_core::compare::find_comparison("cut-off-leader").unwrap().text;
+    let text = quorarium_core::tools::compare::find_comparison("cut-off-leader").unwrap().text;
     let comparison = Comparison::open(text).unwrap();
     let run = &comparison.runs[0];
     let leaders: Vec<&str> = run.leaderships.iter().map(|it| &*it.name).collect();
     assert_eq!(leaders, ["A", "B", "D"]);
-    let shapes = quorarium_core::compare::picture::band(&comparison, run, &[], comparison.end, 900);
+    let shapes =
+        quorarium_core::tools::compare::picture::band(&comparison, run, &[], comparison.end, 900);
     let bars: Vec<_> = shapes.iter().filter(|it| it.class.contains("leads")).collect();
     assert_eq!(bars.len(), 3);
     assert!(bars[0].at.y < bars[1].at.y, "B is below A");
@@ -468,7 +469,7 @@ fn pbft_has_a_primary_from_the_start_and_sends_24_messages() {
     let comparison = open("byzantine-cost");
     let pbft = run(&comparison, "PBFT");
     assert_eq!(cost(pbft, "x=1").messages, [("PrePrepare", 3), ("Prepare", 9), ("Commit", 12)]);
-    let spans = quorarium_core::compare::picture::leader_spans(pbft, comparison.end);
+    let spans = quorarium_core::tools::compare::picture::leader_spans(pbft, comparison.end);
     assert_eq!(spans.iter().map(|it| it.leader).collect::<Vec<_>>(), [Some(0)]);
     assert_eq!(pbft.leaderships[0].from(), Micros::ZERO);
 }

@@ -11,7 +11,6 @@ pub mod assist;
 pub mod bundle;
 pub mod catalog;
 pub mod chunks;
-pub mod compare;
 pub mod console;
 pub mod custom;
 pub mod exercise;
@@ -41,6 +40,7 @@ pub mod static_pages;
 pub mod story;
 pub mod summaries;
 pub mod text;
+pub mod tools;
 pub mod trace;
 
 /// The folder that the page is published in, with a `/` at its end: `QUORARIUM_URL` when this was built.

@@ -26,7 +26,7 @@
 //! `docs/scenarios.md` is the reference, and is generated from the table of `grammar`.
 //!
 //! A comparison has no `cluster` line: `compare raft 5` and `compare multi-paxos 5 with stable-leader=off` are its
-//! columns, each with options of its own, and `watch z=3` is the command that it follows ([`crate::compare`]). A line
+//! columns, each with options of its own, and `watch z=3` is the command that it follows ([`crate::tools::compare`]). A line
 //! for the columns of one protocol alone begins with `in`: `in zab elect A with A B C`.
 //!
 //! What an operator asks of the leader (`add`, `promote`, `remove`, `reconfigure`, `transfer to`) can be refused. That is

@@ -3,15 +3,15 @@
 
 use super::page::{Command, ComparePage};
 use crate::web::widgets::svg::image;
-use quorarium_core::compare::answer::{Finding, finding};
-use quorarium_core::compare::report::{milliseconds, status};
-use quorarium_core::compare::{Comparison, Run, picture, timeline, uptime};
 use quorarium_core::explain::sources::{source_name, sources};
 use quorarium_core::picture::Frame;
 use quorarium_core::picture::layouts::stage;
 use quorarium_core::picture::parts::layout::Beside;
 use quorarium_core::picture::parts::viewpoint::StageParams;
 use quorarium_core::scene::{NodeScene, Scene};
+use quorarium_core::tools::compare::answer::{Finding, finding};
+use quorarium_core::tools::compare::report::{milliseconds, status};
+use quorarium_core::tools::compare::{Comparison, Run, picture, timeline, uptime};
 use quorarium_engine::protocol::epoch::Epoch;
 use quorarium_engine::protocol::headline::capitalised;
 use quorarium_engine::protocol::time::Micros;

@@ -5,9 +5,9 @@ use crate::web::icons;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::number_field::NumberField;
 use crate::web::widgets::svg::image;
-use quorarium_core::compare::report::milliseconds;
-use quorarium_core::compare::{Comparison, picture};
 use quorarium_core::picture::Frame;
+use quorarium_core::tools::compare::report::milliseconds;
+use quorarium_core::tools::compare::{Comparison, picture};
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use super::page::Command;
 use crate::web::widgets::buttons::card;
-use quorarium_core::compare::{COMPARISONS, ComparisonPreset};
+use quorarium_core::tools::compare::{COMPARISONS, ComparisonPreset};
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! The Numbers view, a table of each command's cost in each run.
 
-use quorarium_core::compare::report::{MEASURES, spread, verdict};
-use quorarium_core::compare::{Comparison, Run, transaction};
 use quorarium_core::session::past::cost::Cost;
+use quorarium_core::tools::compare::report::{MEASURES, spread, verdict};
+use quorarium_core::tools::compare::{Comparison, Run, transaction};
 use quorarium_engine::protocol::command::written;
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;

@@ -3,7 +3,7 @@
 use crate::web::action::UiAction;
 use crate::web::browser;
 use crate::web::pace::{Advance, Pace, Tween};
-use quorarium_core::compare::Comparison;
+use quorarium_core::tools::compare::Comparison;
 use quorarium_engine::protocol::time::Micros;
 
 #[derive(Default)]

@@ -297,7 +297,7 @@ impl LessonPart {
 
 /// A comparison, and the link to it.
 fn compare(name: &str) -> Html {
-    let asks = quorarium_core::compare::find_comparison(name).map(|known| known.asks());
+    let asks = quorarium_core::tools::compare::find_comparison(name).map(|known| known.asks());
     let (question, about) = asks.map_or((tr!("Protocol comparison"), ""), |(question, about)| {
         (lookup(question), lookup(about))
     });

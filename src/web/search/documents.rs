@@ -5,7 +5,6 @@ use super::answers;
 use crate::web::site::{self, Entry};
 use crate::web::topics;
 use quorarium_core::catalog::find_protocol;
-use quorarium_core::compare::COMPARISONS;
 use quorarium_core::exercise::catalog::EXERCISE_LESSONS;
 use quorarium_core::experiment;
 use quorarium_core::find::listed_rules;
@@ -17,6 +16,7 @@ use quorarium_core::practice::topics::TOPICS;
 use quorarium_core::presets::{LECTURE_CARDS, PRESETS, Preset};
 use quorarium_core::session::running::multi_raft;
 use quorarium_core::summaries::glossary;
+use quorarium_core::tools::compare::COMPARISONS;
 use quorarium_engine::translation::{in_english, msg};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

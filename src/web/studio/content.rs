@@ -2,7 +2,6 @@
 
 use crate::web::embed::spec::Spec;
 use quorarium_core::catalog::{entries, find_protocol};
-use quorarium_core::compare::COMPARISONS;
 use quorarium_core::exercise::catalog::EXERCISE_LESSONS;
 use quorarium_core::experiment::TITLES;
 use quorarium_core::find::listed_rules;
@@ -12,6 +11,7 @@ use quorarium_core::practice::topics::TOPICS;
 use quorarium_core::presets::{self, Preset};
 use quorarium_core::session::Session;
 use quorarium_core::session::running::multi_raft;
+use quorarium_core::tools::compare::COMPARISONS;
 use quorarium_engine::translation::{lookup, msg, tr};
 
 const ADVERSARY: &str = "find/adversary";

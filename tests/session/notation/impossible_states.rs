@@ -3,9 +3,9 @@
 use super::scenario;
 use crate::support::exams::FIGURE_7_LOGS;
 use crate::support::scenarios::open;
-use quorarium_core::compare::Comparison;
 use quorarium_core::session::opening::open::{open_scenario, open_shared};
 use quorarium_core::session::reporting::runner::run_scenario;
+use quorarium_core::tools::compare::Comparison;
 
 const UNSAFE: &str = include_str!("../../data/input/figure-7-unsafe.scenario");
 const BLAME: &str = "The cause is the impossible starting state";

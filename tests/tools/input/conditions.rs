@@ -3,10 +3,10 @@
 use super::{CASES, all_end_with};
 use crate::support::program::{file, quorarium};
 use quorarium_core::api;
-use quorarium_core::compare::Comparison;
 use quorarium_core::lesson::compile;
 use quorarium_core::presets::PRESETS;
 use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::tools::compare::Comparison;
 use quorarium_engine::protocol::value::Value;
 use std::collections::BTreeSet;
 use std::fs;

@@ -2,7 +2,6 @@
 //! adversary and practice problems.
 
 use crate::catalog::{entries, find_protocol};
-use crate::compare::{self, COMPARISONS, Comparison, report};
 use crate::experiment::measurement::Measurement;
 use crate::experiment::{self, EXPERIMENTS, Experiment};
 use crate::find::counterexample::Counterexample;
@@ -15,6 +14,7 @@ use crate::practice::{self, families, find_family};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::word::unknown;
 use crate::session::running::multi_raft::{MultiRaftSession, presets::PRESETS};
+use crate::tools::compare::{self, COMPARISONS, Comparison, report};
 use quorarium_engine::protocol::time::Micros;
 
 /// The number of steps that the adversary's run continues for, if no step is wanted. That is about ten proposals.

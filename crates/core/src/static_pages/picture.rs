@@ -2,7 +2,6 @@
 //! illegible.
 
 use super::File;
-use crate::compare::{self, Comparison, find_comparison};
 use crate::experiment::measurement::Measurement;
 use crate::experiment::strip::Strip;
 use crate::experiment::{self, Experiment};
@@ -30,6 +29,7 @@ use crate::session::past::client_history::ClientHistory;
 use crate::session::running::multi_raft::MultiRaftSession;
 use crate::session::running::simulation::Simulation;
 use crate::text::escaped;
+use crate::tools::compare::{self, Comparison, find_comparison};
 use quorarium_engine::protocol::invariant;
 use quorarium_engine::translation::tr;
 

@@ -334,10 +334,10 @@ fn ticks(scale: Scale, playhead: i32, shapes: &mut Vec<Shape>) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::compare::presets;
     use crate::picture::Frame;
     use crate::picture::markup::svg;
     use crate::picture::parts::layout::Beside;
+    use crate::tools::compare::presets;
 
     fn comparison() -> Comparison {
         let named = presets::find_comparison("half-finished-write").expect("it is there");

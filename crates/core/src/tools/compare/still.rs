@@ -117,9 +117,9 @@ fn cluster(flow: &mut Flow, comparison: &Comparison, run: &Run, at: Micros) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::compare::{COMPARISONS, find_comparison};
     use crate::picture::markup::stylesheet::{Theme, stylesheet};
     use crate::picture::test_support::assert_standalone;
+    use crate::tools::compare::{COMPARISONS, find_comparison};
 
     fn still(text: &str, at: Option<u64>, shows_clusters: bool) -> String {
         let mut comparison = Comparison::open(text).unwrap();

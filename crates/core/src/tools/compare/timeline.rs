@@ -174,7 +174,7 @@ pub fn described(comparison: &Comparison, run: &Run, nodes: usize) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::compare::COMPARISONS;
+    use crate::tools::compare::COMPARISONS;
 
     #[test]
     fn what_is_written_stays_inside_its_bar_at_every_width() {
@@ -205,7 +205,8 @@ mod tests {
 
     #[test]
     fn a_write_that_only_one_live_node_has_is_still_on_two() {
-        let known = crate::compare::find_comparison("half-finished-write").expect("it is there");
+        let known =
+            crate::tools::compare::find_comparison("half-finished-write").expect("it is there");
         let comparison = Comparison::open(known.text).expect("it holds");
         for run in &comparison.runs {
             let fate = run.fate.as_ref().expect("it is watched");

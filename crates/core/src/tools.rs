@@ -1,0 +1,3 @@
+//! The tools beside the labs and the lessons. Each has its own page or command.
+
+pub mod compare;
