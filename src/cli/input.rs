@@ -4,13 +4,13 @@
 use super::{Failure, encoding};
 use encoding_rs::Encoding;
 use quorarium_core::catalog::words;
-use quorarium_core::experiment::EXPERIMENTS;
 use quorarium_core::lesson::collection::File;
 use quorarium_core::presets;
 use quorarium_core::scenario::diagnostic::{Diagnostic, ErrorKind};
 use quorarium_core::scenario::word::did_you_mean;
 use quorarium_core::session::running::multi_raft;
 use quorarium_core::tools::compare::COMPARISONS;
+use quorarium_core::tools::experiment::EXPERIMENTS;
 use std::fs;
 use std::io::{self, Read};
 use std::path::Path;

@@ -1,7 +1,7 @@
 //! The page of experiments.
 
-use quorarium_core::experiment::Experiment;
-use quorarium_core::experiment::measurement::Measurement;
+use quorarium_core::tools::experiment::Experiment;
+use quorarium_core::tools::experiment::measurement::Measurement;
 use thirtyfour::prelude::*;
 
 use crate::harness::Browser;

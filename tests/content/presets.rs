@@ -2,11 +2,11 @@
 
 use crate::support::files::files_below;
 use quorarium_core::catalog;
-use quorarium_core::experiment::Experiment;
 use quorarium_core::presets::{self, LECTURE_CARDS, LECTURES, PRESETS, UNLISTED, named};
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_core::session::reporting::runner::run_scenario;
 use quorarium_core::tools::compare::{COMPARISONS, Comparison};
+use quorarium_core::tools::experiment::Experiment;
 use std::fs;
 
 /// A preset has a title, a description, captions, expectations and a fixed seed.

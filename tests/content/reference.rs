@@ -1,13 +1,13 @@
 //! The reference of the scenario language: it has everything, and its examples run.
 
 use crate::support::generated;
-use quorarium_core::experiment::Experiment;
-use quorarium_core::experiment::measurement::Measurement;
 use quorarium_core::reference::{address, entries, llms, markdown};
 use quorarium_core::scenario::condition::Operator;
 use quorarium_core::session::reporting::runner::run_scenario;
 use quorarium_core::session::running::multi_raft::MultiRaftSession;
 use quorarium_core::tools::compare::Comparison;
+use quorarium_core::tools::experiment::Experiment;
+use quorarium_core::tools::experiment::measurement::Measurement;
 use quorarium_engine::sim::world::queries::GLOBALS;
 
 #[test]

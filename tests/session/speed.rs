@@ -2,13 +2,13 @@
 
 use crate::support::sweep;
 use proptest::prelude::*;
-use quorarium_core::experiment::Experiment;
-use quorarium_core::experiment::measurement::{Measurement, Point};
-use quorarium_core::experiment::strip::Strip;
 use quorarium_core::picture::Frame;
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::session::opening::open::{STEPS_MAX, open_within};
 use quorarium_core::session::reporting::runner::run_scenario;
+use quorarium_core::tools::experiment::Experiment;
+use quorarium_core::tools::experiment::measurement::{Measurement, Point};
+use quorarium_core::tools::experiment::strip::Strip;
 use quorarium_engine::sim::random::{Source, Streams};
 
 /// The seed's cluster: a round trip and a sync of 1 ms each.

@@ -14,7 +14,6 @@ pub mod chunks;
 pub mod console;
 pub mod custom;
 pub mod exercise;
-pub mod experiment;
 pub mod explain;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod figure_stills;

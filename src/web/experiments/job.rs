@@ -4,8 +4,8 @@ use crate::web::browser::lazy::load_protocols;
 use crate::web::browser::worker;
 use gloo_timers::future::TimeoutFuture;
 use js_sys::Date;
-use quorarium_core::experiment::Experiment;
-use quorarium_core::experiment::measurement::{Measurement, Results};
+use quorarium_core::tools::experiment::Experiment;
+use quorarium_core::tools::experiment::measurement::{Measurement, Results};
 use serde::{Deserialize, Serialize};
 
 /// The milliseconds between two reports.

@@ -3,7 +3,6 @@
 use crate::web::embed::spec::Spec;
 use quorarium_core::catalog::{entries, find_protocol};
 use quorarium_core::exercise::catalog::EXERCISE_LESSONS;
-use quorarium_core::experiment::TITLES;
 use quorarium_core::find::listed_rules;
 use quorarium_core::lesson::course::COURSE;
 use quorarium_core::link::Kind;
@@ -12,6 +11,7 @@ use quorarium_core::presets::{self, Preset};
 use quorarium_core::session::Session;
 use quorarium_core::session::running::multi_raft;
 use quorarium_core::tools::compare::COMPARISONS;
+use quorarium_core::tools::experiment::TITLES;
 use quorarium_engine::translation::{lookup, msg, tr};
 
 const ADVERSARY: &str = "find/adversary";

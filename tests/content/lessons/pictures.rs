@@ -1,7 +1,6 @@
 //! What a part's picture shows, and what a reader is told when a goal can no longer be reached.
 
 use super::{COURSE, source};
-use quorarium_core::experiment::strip::Strip;
 use quorarium_core::lesson::player::{Pending, Player, perform, statements};
 use quorarium_core::lesson::prose::plain;
 use quorarium_core::lesson::{Block, Lesson};
@@ -9,6 +8,7 @@ use quorarium_core::link::View;
 use quorarium_core::picture::Frame;
 use quorarium_core::picture::markup::svg;
 use quorarium_core::session::Session;
+use quorarium_core::tools::experiment::strip::Strip;
 use std::rc::Rc;
 
 const OWN: &str = include_str!("../../data/frozen/own-format5.md");

@@ -162,7 +162,7 @@ fn the_regions_and_the_letters_of_formulas_are_listed() {
     let regions = literals("crates/engine/src/sim/local.rs", "const REGIONS", "\n];");
     assert_eq!(listed(page, "The regions are", "."), regions);
 
-    let letters = literals("crates/core/src/experiment/formula.rs", "const LETTERS", "\n];");
+    let letters = literals("crates/core/src/tools/experiment/formula.rs", "const LETTERS", "\n];");
     assert_eq!(&letters - &listed(page, "## Formulas", "## Loads"), Names::new());
 }
 

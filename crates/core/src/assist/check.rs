@@ -1,12 +1,12 @@
 //! Finds every error in a text, although the code that opens a text stops at the first one.
 
-use crate::experiment::Experiment;
 use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
 use crate::scenario::parse::{first_word, parse};
 use crate::scenario::section;
 use crate::session::lint::open_reviewed;
 use crate::session::opening::trust;
 use crate::text::normalize;
+use crate::tools::experiment::Experiment;
 use quorarium_engine::translation::tr;
 use std::cell::Cell;
 

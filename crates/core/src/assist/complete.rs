@@ -6,7 +6,6 @@ use super::values::Values;
 use super::words::Words;
 use super::{Completion, Completions, condition};
 use crate::catalog::{self, SERVICES, entries, find_protocol};
-use crate::experiment::{Measure, Parameter};
 use crate::scenario::grammar::forms::Row;
 use crate::scenario::parse::first_word;
 use crate::scenario::phrase::MULTI_RAFT;
@@ -14,6 +13,7 @@ use crate::scenario::picture_parts::Part;
 use crate::scenario::statement::{LEADER, MACHINE, MAP};
 use crate::scenario::subject::COUNTS;
 use crate::scenario::token;
+use crate::tools::experiment::{Measure, Parameter};
 use quorarium_engine::protocol::options::OptionKind;
 use quorarium_engine::translation::lookup;
 

@@ -60,7 +60,7 @@ fn an_unmet_expectation_is_a_warning() {
 fn an_experiment_is_checked_beyond_its_setup() {
     let text = "cluster raft 3\ntimeout F\nvary disk 0ms..2ms by 1ms\nmeasure latency\ncurve 2*dsk";
     assert_eq!(error_lines(check::experiment, text), [2, 5]);
-    for (name, text) in crate::experiment::EXPERIMENTS {
+    for (name, text) in crate::tools::experiment::EXPERIMENTS {
         assert_eq!(check::experiment(text), [], "{name}");
     }
 }

@@ -2,8 +2,6 @@
 //! adversary and practice problems.
 
 use crate::catalog::{entries, find_protocol};
-use crate::experiment::measurement::Measurement;
-use crate::experiment::{self, EXPERIMENTS, Experiment};
 use crate::find::counterexample::Counterexample;
 use crate::find::search::CounterexampleSearch;
 use crate::find::undecided::Undecided;
@@ -15,6 +13,8 @@ use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::word::unknown;
 use crate::session::running::multi_raft::{MultiRaftSession, presets::PRESETS};
 use crate::tools::compare::{self, COMPARISONS, Comparison, report};
+use crate::tools::experiment::measurement::Measurement;
+use crate::tools::experiment::{self, EXPERIMENTS, Experiment};
 use quorarium_engine::protocol::time::Micros;
 
 /// The number of steps that the adversary's run continues for, if no step is wanted. That is about ten proposals.

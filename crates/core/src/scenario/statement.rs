@@ -162,7 +162,7 @@ pub enum Statement {
         /// The statement for it alone.
         statement: Box<Statement>,
     },
-    /// `vary disk 0ms..10ms by 1ms`: a verb, and the rest of its line, which [`crate::experiment`] reads.
+    /// `vary disk 0ms..10ms by 1ms`: a verb, and the rest of its line, which [`crate::tools::experiment`] reads.
     Experiment(ExperimentVerb, Word),
     /// `split r7 at m`: a verb, and the rest of its line, which [`crate::session::running::multi_raft`] reads.
     MultiRaft(MultiRaftVerb, Word),

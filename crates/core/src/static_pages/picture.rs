@@ -2,9 +2,6 @@
 //! illegible.
 
 use super::File;
-use crate::experiment::measurement::Measurement;
-use crate::experiment::strip::Strip;
-use crate::experiment::{self, Experiment};
 use crate::lesson::Detail;
 use crate::lesson::player::{Pending, Player};
 use crate::link::View;
@@ -30,6 +27,9 @@ use crate::session::running::multi_raft::MultiRaftSession;
 use crate::session::running::simulation::Simulation;
 use crate::text::escaped;
 use crate::tools::compare::{self, Comparison, find_comparison};
+use crate::tools::experiment::measurement::Measurement;
+use crate::tools::experiment::strip::Strip;
+use crate::tools::experiment::{self, Experiment};
 use quorarium_engine::protocol::invariant;
 use quorarium_engine::translation::tr;
 

@@ -4,7 +4,6 @@ use super::super::compile::exercise::ExerciseLines;
 use super::super::compile::{BlockLines, Source};
 use super::super::player::numbered;
 use super::super::{Block, has_cluster};
-use crate::experiment::Experiment;
 use crate::lesson::exercise::Exercise;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
@@ -19,6 +18,7 @@ use crate::session::opening::setup;
 use crate::session::reporting::runner::play;
 use crate::session::running::multi_raft::MultiRaftSession;
 use crate::session::running::simulation::Simulation;
+use crate::tools::experiment::Experiment;
 
 /// The warnings about a lesson, in the order of its lines.
 pub fn warnings(source: &Source) -> Vec<Diagnostic> {

@@ -507,7 +507,7 @@ impl Drawing<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::experiment::measurement::Measurement;
+    use crate::tools::experiment::measurement::Measurement;
 
     #[test]
     fn a_formula_is_labeled_at_its_line_when_the_measurements_disagree() {

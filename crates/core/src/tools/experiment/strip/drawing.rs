@@ -1,11 +1,11 @@
 //! Draws a strip to scale.
 
 use super::{Piece, Strip};
-use crate::experiment::figure;
-use crate::experiment::plot::handle;
 use crate::picture::parts::node;
 use crate::picture::parts::pen::PixelPen;
 use crate::picture::{Frame, Shape};
+use crate::tools::experiment::figure;
+use crate::tools::experiment::plot::handle;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::inspect::Glyph;
 use quorarium_engine::translation::tr;

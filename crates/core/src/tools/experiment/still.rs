@@ -82,9 +82,9 @@ fn context(experiment: &Experiment, results: &Results) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::experiment::measurement::Measurement;
     use crate::picture::markup::stylesheet::{Theme, stylesheet};
     use crate::picture::test_support::assert_standalone;
+    use crate::tools::experiment::measurement::Measurement;
 
     #[test]
     fn a_still_says_how_many_of_its_runs_are_done() {
