@@ -11,7 +11,6 @@ use super::{Failure, compare, exit_code, folder, run};
 use find::Figure;
 use quorarium_core::catalog::{entries, find_protocol, words};
 use quorarium_core::exercise::catalog::find_exercise_lesson;
-use quorarium_core::find::{Case, NO_RULE};
 use quorarium_core::lesson::compile::has_front_matter;
 use quorarium_core::lesson::course::parts_of;
 use quorarium_core::link::route::Route;
@@ -24,6 +23,7 @@ use quorarium_core::session::opening::open::open_with_capacity;
 use quorarium_core::session::past::bookmark::Bookmark;
 use quorarium_core::session::running::capacity::LAB_STEPS_MAX;
 use quorarium_core::tools::experiment::Experiment;
+use quorarium_core::tools::find_bug::{Case, NO_RULE};
 use quorarium_engine::wording::plural;
 use std::path::PathBuf;
 

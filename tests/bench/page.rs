@@ -45,7 +45,7 @@ use std::time::Duration;
 use harness::Browser;
 use page::Page;
 use quorarium_core::catalog;
-use quorarium_core::find::Case;
+use quorarium_core::tools::find_bug::Case;
 use serde_json::{Value, json};
 use thirtyfour::prelude::*;
 

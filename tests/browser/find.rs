@@ -1,7 +1,7 @@
 //! The pages of "Find a bug".
 
 use quorarium_core::catalog::find_protocol;
-use quorarium_core::find::search::{ExhaustiveSearch, sizes};
+use quorarium_core::tools::find_bug::search::{ExhaustiveSearch, sizes};
 use quorarium_engine::protocol::value::grouped;
 use thirtyfour::prelude::*;
 

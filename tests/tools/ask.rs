@@ -2,8 +2,8 @@
 
 use crate::support::answers::{ANSWERS, FORGETFUL, LECTURE};
 use crate::support::program::{Ended, file, quorarium};
-use quorarium_core::find::reach::Bounds;
 use quorarium_core::session::reporting::runner::run_scenario;
+use quorarium_core::tools::find_bug::reach::Bounds;
 use serde_json::Value;
 
 fn explore(name: &str, scenario: &str, flags: &[&str]) -> Ended {

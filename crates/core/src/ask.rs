@@ -2,7 +2,7 @@
 //!
 //! [`topics`] reads what a state has to ask about, and [`question`] makes sentences of that, as far
 //! as the protocol's declared facts allow. A [`draft`] gets its question from a name or from typed
-//! [`words`]. Its [`plan`] has the conditions and the bounds with which [`crate::find::reach`]
+//! [`words`]. Its [`plan`] has the conditions and the bounds with which [`crate::tools::find_bug::reach`]
 //! searches, and [`search`] turns the report into an answer. The [`grid`] describes a starting state,
 //! and [`start`] says what is assumed about it.
 //!

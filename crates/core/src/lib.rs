@@ -17,7 +17,6 @@ pub mod exercise;
 pub mod explain;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod figure_stills;
-pub mod find;
 pub mod language;
 pub mod lesson;
 pub mod link;

@@ -2,3 +2,4 @@
 
 pub mod compare;
 pub mod experiment;
+pub mod find_bug;

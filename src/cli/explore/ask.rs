@@ -11,11 +11,11 @@ use quorarium_core::ask::related::Related;
 use quorarium_core::ask::search::{Row, Search, Verdict};
 use quorarium_core::ask::topics::Topics;
 use quorarium_core::explain::sources::source_name;
-use quorarium_core::find::inquiry::{Inquiry, Task};
-use quorarium_core::find::reach::bounds::{MOST, Stated};
-use quorarium_core::find::reach::{Ending, Report, Schedule};
 use quorarium_core::scenario::condition::Condition;
 use quorarium_core::session::Session;
+use quorarium_core::tools::find_bug::inquiry::{Inquiry, Task};
+use quorarium_core::tools::find_bug::reach::bounds::{MOST, Stated};
+use quorarium_core::tools::find_bug::reach::{Ending, Report, Schedule};
 
 /// Answers each question, and returns the exit code: 1 if something can happen, otherwise 3 if a
 /// search did not finish, and otherwise 0.

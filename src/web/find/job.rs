@@ -4,8 +4,10 @@ use crate::web::browser::lazy::load_protocol;
 use crate::web::browser::worker::{Hear, Job, News, Supervised, run_slices};
 use js_sys::Date;
 use quorarium_core::catalog::find_protocol;
-use quorarium_core::find::Case;
-use quorarium_core::find::search::{CounterexampleSearch, ExhaustiveSearch, Progress, sizes};
+use quorarium_core::tools::find_bug::Case;
+use quorarium_core::tools::find_bug::search::{
+    CounterexampleSearch, ExhaustiveSearch, Progress, sizes,
+};
 use quorarium_engine::protocol::erased::AnyProtocol;
 use serde::{Deserialize, Serialize};
 

@@ -7,7 +7,7 @@ use crate::web::topics::rules::topic_at;
 use crate::web::widgets::buttons::card;
 use quorarium_core::catalog::entries;
 use quorarium_core::explain::sources::source_name;
-use quorarium_core::find::{ADVERSARY, Case};
+use quorarium_core::tools::find_bug::{ADVERSARY, Case};
 use quorarium_engine::protocol::erased::AnyProtocol;
 use quorarium_engine::protocols::theory;
 use quorarium_engine::translation::{lookup, tr};

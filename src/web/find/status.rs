@@ -1,9 +1,9 @@
 //! The sentences that say how far a search for a counterexample got, and what it covered.
 
 use super::job::Searching;
-use quorarium_core::find::Case;
-use quorarium_core::find::search::Progress;
 use quorarium_core::scenario::statement::MACHINE;
+use quorarium_core::tools::find_bug::Case;
+use quorarium_core::tools::find_bug::search::Progress;
 use quorarium_engine::protocol::value::grouped;
 use quorarium_engine::sim::swarm::Failure;
 use quorarium_engine::translation::tr;

@@ -94,7 +94,7 @@ impl LessonPart {
                 html! { <a class="web" href={exercise_address(name, &self.lesson, &self.source)} target="_blank">{ inside(text) }</a> }
             }
             Inline::Link(text, LinkTarget::Find(name)) => {
-                html! { <a class="web finds" href={quorarium_core::find::address(name)} target="_blank">{ icon(icons::SEARCH) }{ inside(text) }</a> }
+                html! { <a class="web finds" href={quorarium_core::tools::find_bug::address(name)} target="_blank">{ icon(icons::SEARCH) }{ inside(text) }</a> }
             }
             Inline::Link(text, LinkTarget::Web(address)) if address.starts_with("https://") => {
                 html! { <a class="web" href={address.clone()} rel="noopener" target="_blank">{ inside(text) }</a> }

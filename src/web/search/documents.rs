@@ -6,7 +6,6 @@ use crate::web::site::{self, Entry};
 use crate::web::topics;
 use quorarium_core::catalog::find_protocol;
 use quorarium_core::exercise::catalog::EXERCISE_LESSONS;
-use quorarium_core::find::listed_rules;
 use quorarium_core::lesson::course::{ABOUT, ASKED, TERMS, lessons};
 use quorarium_core::lesson::path::LearningPath;
 use quorarium_core::link::lesson_source::along;
@@ -17,6 +16,7 @@ use quorarium_core::session::running::multi_raft;
 use quorarium_core::summaries::glossary;
 use quorarium_core::tools::compare::COMPARISONS;
 use quorarium_core::tools::experiment;
+use quorarium_core::tools::find_bug::listed_rules;
 use quorarium_engine::translation::{in_english, msg};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,7 +3,6 @@
 use crate::web::embed::spec::Spec;
 use quorarium_core::catalog::{entries, find_protocol};
 use quorarium_core::exercise::catalog::EXERCISE_LESSONS;
-use quorarium_core::find::listed_rules;
 use quorarium_core::lesson::course::COURSE;
 use quorarium_core::link::Kind;
 use quorarium_core::practice::topics::TOPICS;
@@ -12,6 +11,7 @@ use quorarium_core::session::Session;
 use quorarium_core::session::running::multi_raft;
 use quorarium_core::tools::compare::COMPARISONS;
 use quorarium_core::tools::experiment::TITLES;
+use quorarium_core::tools::find_bug::listed_rules;
 use quorarium_engine::translation::{lookup, msg, tr};
 
 const ADVERSARY: &str = "find/adversary";
@@ -134,8 +134,8 @@ impl Item {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorarium_core::find::Case;
     use quorarium_core::session::opening::open::open_scenario;
+    use quorarium_core::tools::find_bug::Case;
 
     #[test]
     fn every_item_selects_itself_and_nothing_else() {

@@ -195,7 +195,7 @@ impl Desk {
                 link(exercise_address(name, &self.lesson, &self.place.source()), text)
             }
             Inline::Link(text, LinkTarget::Find(name)) => {
-                link(quorarium_core::find::address(name), text)
+                link(quorarium_core::tools::find_bug::address(name), text)
             }
             Inline::Link(text, LinkTarget::Web(url)) if url.starts_with("https://") => {
                 link(url.clone(), text)

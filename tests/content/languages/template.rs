@@ -1,7 +1,6 @@
 //! Generates the template from the `tr!` and `msg!` calls in the sources, and from the tables of rules and built-in content.
 
 use quorarium_core::catalog;
-use quorarium_core::find::Case;
 use quorarium_core::lesson::course::{ABOUT, COURSE, TERMS, lessons};
 use quorarium_core::lesson::path::LearningPath;
 use quorarium_core::presets::{PRESETS, TOPICS, UNLISTED};
@@ -12,6 +11,7 @@ use quorarium_core::scene::rule_titles::rule_title;
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_core::session::running::multi_raft::presets as multi_raft_presets;
 use quorarium_core::tools::compare::COMPARISONS;
+use quorarium_core::tools::find_bug::Case;
 use quorarium_engine::multi_raft::options::Options;
 use quorarium_engine::protocol::erased::AnyProtocol;
 use quorarium_engine::protocol::rule::{Rule, Switch};

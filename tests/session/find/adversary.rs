@@ -1,7 +1,7 @@
 //! The adversary keeps Paxos undecided without losing or withholding anything, and chance does not.
 
-use quorarium_core::find::undecided::{Hand, Undecided};
 use quorarium_core::session::reporting::runner::run_scenario;
+use quorarium_core::tools::find_bug::undecided::{Hand, Undecided};
 use quorarium_engine::sim::adversary::{by_chance, chosen};
 
 fn ballots(count: u64) -> Undecided {

@@ -9,10 +9,10 @@ use quorarium_core::ask::draft::Draft;
 use quorarium_core::ask::question::Question;
 use quorarium_core::ask::search::{Search, Verdict};
 use quorarium_core::ask::topics::Topics;
-use quorarium_core::find::inquiry::Inquiry;
-use quorarium_core::find::reach::bounds::Stated;
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::tools::find_bug::inquiry::Inquiry;
+use quorarium_core::tools::find_bug::reach::bounds::Stated;
 
 /// Asks a question by its name, or a condition. If `is_hasty`, a Yes is not shortened by a search.
 fn ask_within(session: &Session, text: &str, stated: Stated, is_hasty: bool) -> Search {

@@ -1,8 +1,8 @@
 //! The published answers to questions of the size that courses use.
 
 use crate::support::exams::{FIGURE_7, FIGURE_7_LOGS, FIVE_SERVERS, FOUR_ACCEPTORS};
-use quorarium_core::find::reach::{Answer, Bounds, Query, Reach};
 use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::tools::find_bug::reach::{Answer, Bounds, Query, Reach};
 
 /// The choices for which a condition can become true. Every other choice must get a definite No.
 fn possible(

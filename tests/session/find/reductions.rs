@@ -4,13 +4,13 @@ use crate::support::dice::Dice;
 use crate::support::scenarios::try_open;
 use crate::support::sweep;
 use quorarium_core::catalog;
-use quorarium_core::find::Case;
-use quorarium_core::find::reach::{
-    Answer, Bounds, Ending, Query, Reach, Report, Schedule, search_lines,
-};
-use quorarium_core::find::search::CounterexampleSearch;
 use quorarium_core::scenario::parse::parse_statement;
 use quorarium_core::session::Session;
+use quorarium_core::tools::find_bug::Case;
+use quorarium_core::tools::find_bug::reach::{
+    Answer, Bounds, Ending, Query, Reach, Report, Schedule, search_lines,
+};
+use quorarium_core::tools::find_bug::search::CounterexampleSearch;
 use quorarium_engine::model_checker::{self, End, Limits, Question, Search};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::value::Value;

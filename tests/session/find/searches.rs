@@ -1,10 +1,10 @@
 //! The cases, and the searches for their counterexamples.
 
 use quorarium_core::catalog::{self, find_protocol};
-use quorarium_core::find::counterexample::Counterexample;
-use quorarium_core::find::search::{CounterexampleSearch, Progress, milestones};
-use quorarium_core::find::{Case, Credit, describe_violation};
 use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::tools::find_bug::counterexample::Counterexample;
+use quorarium_core::tools::find_bug::search::{CounterexampleSearch, Progress, milestones};
+use quorarium_core::tools::find_bug::{Case, Credit, describe_violation};
 use quorarium_engine::protocol::rule::Switch;
 use std::fs;
 

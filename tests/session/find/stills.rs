@@ -2,10 +2,10 @@
 
 use crate::support::standalone::assert_standalone;
 use quorarium_core::catalog::entries;
-use quorarium_core::find::Case;
-use quorarium_core::find::counterexample::Counterexample;
-use quorarium_core::find::still::counterexample;
 use quorarium_core::picture::markup::stylesheet::{Theme, stylesheet};
+use quorarium_core::tools::find_bug::Case;
+use quorarium_core::tools::find_bug::counterexample::Counterexample;
+use quorarium_core::tools::find_bug::still::counterexample;
 
 #[test]
 #[ignore = "a sweep: cargo xtask sweep"]

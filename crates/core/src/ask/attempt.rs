@@ -1,8 +1,8 @@
 //! The nearest failed attempt: a real run that heads for a condition until a rule stops it.
 
-use crate::find::random_runs::first_run;
-use crate::find::reach::Schedule;
 use crate::session::Session;
+use crate::tools::find_bug::random_runs::first_run;
+use crate::tools::find_bug::reach::Schedule;
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::theorems::{Demonstration, Theorems};
 use quorarium_engine::protocols::theorems;

@@ -6,12 +6,12 @@ use super::search::Search;
 use super::topics::Topics;
 use super::words::list::List;
 use super::words::{self, Reading};
-use crate::find::inquiry::EFFORT_MAX;
-use crate::find::reach::bounds::Stated;
-use crate::find::reach::{Bounds, Ending};
 use crate::link::Query;
 use crate::scenario::condition::{Condition, Expr};
 use crate::scenario::diagnostic::Diagnostic;
+use crate::tools::find_bug::inquiry::EFFORT_MAX;
+use crate::tools::find_bug::reach::bounds::Stated;
+use crate::tools::find_bug::reach::{Bounds, Ending};
 use quorarium_engine::protocol::headline::capitalised;
 use quorarium_engine::sim::world::World;
 

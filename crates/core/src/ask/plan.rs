@@ -4,12 +4,12 @@
 use super::draft::sentence;
 use super::question::{Predicate, Question, Subject};
 use super::topics::{Entry, Topics, led_term, number, snapshot_index};
-use crate::find::reach::Bounds;
-use crate::find::reach::bounds::{MOST, quorum};
 use crate::scenario::condition::{Condition, Literal};
 use crate::scenario::vocabulary::NEXT_LEADER;
 use crate::session::Session;
 use crate::session::resolving::divergence::DIVERGED;
+use crate::tools::find_bug::reach::Bounds;
+use crate::tools::find_bug::reach::bounds::{MOST, quorum};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::questions::{Commit, Proposals, Questions};
 use quorarium_engine::sim::world::World;

@@ -7,9 +7,9 @@ use super::plan::Plan;
 use super::proof;
 use super::question::{Question, Subject};
 use super::topics::Topics;
-use crate::find::random_runs::first_run;
 use crate::scenario::condition::{Condition, Expr};
 use crate::session::Session;
+use crate::tools::find_bug::random_runs::first_run;
 use quorarium_engine::protocol::cluster::NodeSet;
 use quorarium_engine::translation::tr;
 

@@ -12,14 +12,14 @@ use super::proof::{self, Proof};
 use super::question::{Predicate, Question, Subject};
 use super::related::{self, Related};
 use super::topics::Topics;
-use crate::find::Case;
-use crate::find::inquiry::{EFFORT_MAX, Task};
-use crate::find::reach::bounds::Stated;
-use crate::find::reach::{Answer, Bounds, Ending, Query, Report, Schedule};
 use crate::link;
 use crate::session::Session;
 use crate::session::lint::dormant_rules::DormantRule;
 use crate::session::past::bookmark::{Bookmark, BranchPoint};
+use crate::tools::find_bug::Case;
+use crate::tools::find_bug::inquiry::{EFFORT_MAX, Task};
+use crate::tools::find_bug::reach::bounds::Stated;
+use crate::tools::find_bug::reach::{Answer, Bounds, Ending, Query, Report, Schedule};
 use quorarium_engine::translation::tr;
 use start::Start;
 

@@ -5,10 +5,10 @@ use super::grid::Grid;
 use super::plan::Plan;
 use super::question::{Predicate, Question};
 use super::topics::Topics;
-use crate::find::reach::Bounds;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::session::Session;
 use crate::session::opening::open::open_scenario;
+use crate::tools::find_bug::reach::Bounds;
 use quorarium_engine::protocols::PROTOCOLS;
 
 /// The example of a protocol's grid, or else a new cluster.

@@ -1,7 +1,7 @@
 //! What a question can be about in one state: its nodes, its log entries, its values and its invariants.
 
 use crate::catalog::find_protocol;
-use crate::find::reach::Bounds;
+use crate::tools::find_bug::reach::Bounds;
 use quorarium_engine::model_checker::VALUES;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::questions::{Proposals, Questions};

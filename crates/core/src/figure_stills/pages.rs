@@ -2,10 +2,6 @@
 //! adversary and practice problems.
 
 use crate::catalog::{entries, find_protocol};
-use crate::find::counterexample::Counterexample;
-use crate::find::search::CounterexampleSearch;
-use crate::find::undecided::Undecided;
-use crate::find::{self, Case};
 use crate::link::{Kind, Query};
 use crate::picture::charts::multi_raft;
 use crate::practice::{self, families, find_family};
@@ -15,6 +11,10 @@ use crate::session::running::multi_raft::{MultiRaftSession, presets::PRESETS};
 use crate::tools::compare::{self, COMPARISONS, Comparison, report};
 use crate::tools::experiment::measurement::Measurement;
 use crate::tools::experiment::{self, EXPERIMENTS, Experiment};
+use crate::tools::find_bug::counterexample::Counterexample;
+use crate::tools::find_bug::search::CounterexampleSearch;
+use crate::tools::find_bug::undecided::Undecided;
+use crate::tools::find_bug::{self, Case};
 use quorarium_engine::protocol::time::Micros;
 
 /// The number of steps that the adversary's run continues for, if no step is wanted. That is about ten proposals.
@@ -181,7 +181,7 @@ fn problem(id: &str, query: &mut Query, wanted: &Wanted) -> Result<Drawn, String
 
 /// The rule that a query names. Adds the right guess if the query has none, so that the page shows the result.
 fn case(protocol: &str, query: &mut Query) -> Result<Case, String> {
-    let names: Vec<&str> = entries().map(|entry| entry.name).chain([find::ADVERSARY]).collect();
+    let names: Vec<&str> = entries().map(|entry| entry.name).chain([find_bug::ADVERSARY]).collect();
     let found = find_protocol(protocol).and_then(|entry| entry.protocol());
     let found = found.ok_or_else(|| unknown("protocol", protocol, &names))?;
     let rules: Vec<&str> = Case::all(found).iter().map(|case| case.rule.id).collect();
@@ -220,14 +220,14 @@ fn counterexample(protocol: &str, query: &mut Query, wanted: &Wanted) -> Result<
         return Err(format!("there is no step {step}: the counterexample has steps 1 to {last}"));
     }
     let side_by_side = wanted.view.is_some();
-    let caption = find::still::caption(&case, &found);
+    let caption = find_bug::still::caption(&case, &found);
     let steps =
         found.off.iter().map(|step| format!("{}. {}\n", step.line.event.step, step.line.brief().0));
     Ok(Drawn {
         title: case.description().to_string(),
         position: Some(step),
         pictures: wanted.draw(|width, style| {
-            find::still::counterexample(&case, &found, step, side_by_side, width, style)
+            find_bug::still::counterexample(&case, &found, step, side_by_side, width, style)
         }),
         text: format!("{}\n{caption}\n", steps.collect::<String>()),
         caption,
@@ -253,7 +253,7 @@ fn adversary(query: &Query, wanted: &Wanted) -> Result<Drawn, String> {
     Ok(Drawn {
         title: "The adversary".to_string(),
         position: Some(step as u64),
-        pictures: wanted.draw(|width, style| find::still::adversary(&run, step, width, style)),
+        pictures: wanted.draw(|width, style| find_bug::still::adversary(&run, step, width, style)),
         text: caption.clone(),
         caption,
     })

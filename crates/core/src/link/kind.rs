@@ -1,6 +1,6 @@
 //! The kinds of content that an embed can show, and what their addresses have in common.
 
-use crate::find::ADVERSARY;
+use crate::tools::find_bug::ADVERSARY;
 
 /// What the name after `#/embed/` selects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -74,7 +74,7 @@ impl Writer<'_> {
                 return Some(format!("class=\"term\" href=\"#{}\"", term_id(term)));
             }
             LinkTarget::Lesson(id) => self.address.of_lesson(id),
-            LinkTarget::Find(name) => self.address.in_app(&crate::find::address(name)),
+            LinkTarget::Find(name) => self.address.in_app(&crate::tools::find_bug::address(name)),
             LinkTarget::Write(name) => self.address.in_app(&format!("#/write/{name}")),
             LinkTarget::Web(address) => address.clone(),
         };

@@ -2,8 +2,8 @@
 
 use super::scenario_with;
 use quorarium_core::ask::search::{Search, Verdict};
-use quorarium_core::find::Case;
 use quorarium_core::session::Session;
+use quorarium_core::tools::find_bug::Case;
 use serde_json::{Value, json};
 
 pub fn of(search: &Search, session: &Session) -> Value {

@@ -2,9 +2,9 @@
 
 use super::{Adversary, Command, Tries};
 use crate::web::find::diagram::figure;
-use quorarium_core::find::counterexample::Figure;
-use quorarium_core::find::undecided::Hand;
 use quorarium_core::scene::{MessageEnd, MessageScene, NodeScene};
+use quorarium_core::tools::find_bug::counterexample::Figure;
+use quorarium_core::tools::find_bug::undecided::Hand;
 use quorarium_engine::protocol::value::grouped;
 use quorarium_engine::sim::adversary;
 use quorarium_engine::translation::tr;

@@ -8,11 +8,11 @@ use quorarium_core::ask::plan::Plan;
 use quorarium_core::ask::proof;
 use quorarium_core::ask::question::Question;
 use quorarium_core::ask::topics::Topics;
-use quorarium_core::find::reach::{Bounds, Ending, Query, Reach};
 use quorarium_core::scenario::condition::Condition;
 use quorarium_core::scenario::parse::parse_statement;
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::tools::find_bug::reach::{Bounds, Ending, Query, Reach};
 use quorarium_engine::protocol::cluster::NodeSet;
 
 /// Conditions that no listed question has. Each protocol takes those that it can read.

@@ -2,12 +2,12 @@
 
 use crate::ask::lead_up;
 use crate::ask::question::{Predicate, Question};
-use crate::find::reach::Schedule;
-use crate::find::reach::bounds::quorum;
 use crate::scenario::parse::parse_statement;
 use crate::session::Session;
 use crate::session::opening::open::open_scenario;
 use crate::session::past::bookmark::BranchPoint;
+use crate::tools::find_bug::reach::Schedule;
+use crate::tools::find_bug::reach::bounds::quorum;
 use quorarium_engine::protocol::cluster::NodeSet;
 use quorarium_engine::sim::world::World;
 

@@ -37,7 +37,7 @@ impl Reader<'_> {
                         let at = self.line_of(&format!("write:{name}"), line);
                         self.refers.push((at, target.clone()));
                     }
-                    LinkTarget::Find(name) if !crate::find::is_known(name) => {
+                    LinkTarget::Find(name) if !crate::tools::find_bug::is_known(name) => {
                         let at = self.line_of(&format!("find:{name}"), line);
                         self.complain(at, "a find: link must name a safety rule, such as find:raft.refuse-log, or be find:adversary");
                     }

@@ -9,10 +9,10 @@ use quorarium_core::ask::question::Question;
 use quorarium_core::ask::search::Search;
 use quorarium_core::ask::topics::Topics;
 use quorarium_core::assist::values::Values;
-use quorarium_core::find::reach::{Bounds, Report};
 use quorarium_core::link;
 use quorarium_core::session::lint::dormant_rules::DormantRule;
 use quorarium_core::session::past::bookmark::Bookmark;
+use quorarium_core::tools::find_bug::reach::{Bounds, Report};
 use std::rc::Rc;
 
 commands! {

@@ -11,13 +11,13 @@ use answers::{ACCEPTED, ANSWERS, FORGETFUL, LECTURE};
 use quorarium_core::ask::grid::Column;
 use quorarium_core::ask::search::{Search, Verdict};
 use quorarium_core::explain::stall::Fate;
-use quorarium_core::find::inquiry::Inquiry;
-use quorarium_core::find::reach::{Answer, Report};
 use quorarium_core::link::Link;
 use quorarium_core::picture::parts::target::Target;
 use quorarium_core::presets::PRESETS;
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_core::session::typed_line::SEED;
+use quorarium_core::tools::find_bug::inquiry::Inquiry;
+use quorarium_core::tools::find_bug::reach::{Answer, Report};
 use quorarium_engine::protocols::PROTOCOLS;
 
 /// Three servers of which S2 can still be elected, and S3 cannot.

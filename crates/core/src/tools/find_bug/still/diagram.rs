@@ -1,10 +1,10 @@
 //! The diagram of a counterexample: its steps on a line that forks where the rule first makes a difference.
 
-use crate::find::counterexample::{Counterexample, Figure, TraceStep, folded};
 use crate::picture::Form;
 use crate::picture::parts::font::Font;
 use crate::picture::parts::pen::PixelPen;
 use crate::picture::stills::flow::{BODY, Flow, MARGIN, SMALL, STRONG, TextStyle};
+use crate::tools::find_bug::counterexample::{Counterexample, Figure, TraceStep, folded};
 use quorarium_engine::protocol::invariant;
 use quorarium_engine::translation::tr;
 

@@ -2,8 +2,8 @@
 
 use super::hints::Hints;
 use super::moves::{Chooser, Move, Style};
-use crate::find::reach::bounds::Stated;
 use crate::random::Random;
+use crate::tools::find_bug::reach::bounds::Stated;
 use quorarium_engine::model_checker::Bounds;
 use quorarium_engine::protocol::cluster::NodeSet;
 use quorarium_engine::protocol::rule::Rule;
