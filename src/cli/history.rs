@@ -4,8 +4,8 @@ use super::Failure;
 use super::input::Input;
 use super::output::{say, write};
 use super::strict::Strict;
-use quorarium_core::ask::history::{self, Answer};
 use quorarium_core::session::lint::Warning;
+use quorarium_core::tools::can_this_happen::history::{self, Answer};
 use serde::Serialize;
 
 /// Like a scenario, a history ends its output with an object that is marked as final.

@@ -4,7 +4,7 @@ use crate::stateright_checkers::stateright_accepts;
 use crate::support::histories::{
     PORCUPINE, PUBLISHED, Store, WITH_REASONS, calls, random_histories,
 };
-use quorarium_core::ask::history::check;
+use quorarium_core::tools::can_this_happen::history::check;
 use quorarium_engine::protocol::command::{Operation, Reply};
 use quorarium_engine::sim::linearize::CallRecord;
 use rand::{RngExt, SeedableRng};

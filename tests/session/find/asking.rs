@@ -5,12 +5,12 @@ mod reached;
 mod words;
 
 use crate::support::scenarios::open_inline;
-use quorarium_core::ask::draft::Draft;
-use quorarium_core::ask::question::Question;
-use quorarium_core::ask::search::{Search, Verdict};
-use quorarium_core::ask::topics::Topics;
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::tools::can_this_happen::draft::Draft;
+use quorarium_core::tools::can_this_happen::question::Question;
+use quorarium_core::tools::can_this_happen::search::{Search, Verdict};
+use quorarium_core::tools::can_this_happen::topics::Topics;
 use quorarium_core::tools::find_bug::inquiry::Inquiry;
 use quorarium_core::tools::find_bug::reach::bounds::Stated;
 

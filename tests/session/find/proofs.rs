@@ -5,12 +5,12 @@ mod states;
 
 use crate::support::exams::{FIGURE_7, FIGURE_7_LOGS, FIVE_SERVERS, FOUR_ACCEPTORS};
 use crate::support::scenarios::open;
-use quorarium_core::ask::plan::Plan;
-use quorarium_core::ask::proof::{self, Proof};
-use quorarium_core::ask::question::Question;
-use quorarium_core::ask::topics::Topics;
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::tools::can_this_happen::plan::Plan;
+use quorarium_core::tools::can_this_happen::proof::{self, Proof};
+use quorarium_core::tools::can_this_happen::question::Question;
+use quorarium_core::tools::can_this_happen::topics::Topics;
 use quorarium_engine::protocol::cluster::NodeSet;
 use quorarium_engine::protocols::{PROTOCOLS, theorems};
 

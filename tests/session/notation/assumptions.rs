@@ -2,8 +2,8 @@
 
 use super::scenario;
 use crate::support::scenarios::{open, run};
-use quorarium_core::ask::start::Start;
 use quorarium_core::session::reporting::runner::play;
+use quorarium_core::tools::can_this_happen::start::Start;
 
 fn start(cluster: &str, given: &str) -> String {
     Start::of(&open(&scenario(cluster, given))).unwrap().to_string()

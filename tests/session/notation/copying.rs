@@ -2,10 +2,10 @@
 
 use crate::support::dice::Dice;
 use crate::support::sweep;
-use quorarium_core::ask::grid::{Column, Grid};
-use quorarium_core::ask::history::check;
 use quorarium_core::scenario::parse::{is_history, parse, skipped_lines};
 use quorarium_core::session::Session;
+use quorarium_core::tools::can_this_happen::grid::{Column, Grid};
+use quorarium_core::tools::can_this_happen::history::check;
 
 type Damage = fn(&str) -> String;
 

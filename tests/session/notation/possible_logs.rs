@@ -3,8 +3,8 @@
 //! The steps of any run can be reordered so that one term ends before the next begins. In each term, the model may elect a
 //! leader, which appends some entries and sends each other server some prefix of its log.
 
-use quorarium_core::ask::start::Start;
 use quorarium_core::session::Session;
+use quorarium_core::tools::can_this_happen::start::Start;
 use std::collections::BTreeSet;
 
 /// The terms of a log's entries.

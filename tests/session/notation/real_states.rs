@@ -4,9 +4,9 @@
 use super::random_runs::{disturb, violation};
 use crate::support::scenarios::open;
 use crate::support::sweep;
-use quorarium_core::ask::start::Start;
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::tools::can_this_happen::start::Start;
 use quorarium_engine::protocol::value::Value;
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;

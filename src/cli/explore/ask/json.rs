@@ -1,8 +1,8 @@
 //! The objects that `explore --ask --json` prints. `docs/find.md` describes their fields.
 
 use super::scenario_with;
-use quorarium_core::ask::search::{Search, Verdict};
 use quorarium_core::session::Session;
+use quorarium_core::tools::can_this_happen::search::{Search, Verdict};
 use quorarium_core::tools::find_bug::Case;
 use serde_json::{Value, json};
 

@@ -11,14 +11,14 @@ pub(crate) mod showing;
 #[cfg(test)]
 mod tests;
 
-use quorarium_core::ask::draft::Draft;
-use quorarium_core::ask::grid::Grid;
-use quorarium_core::ask::search::Search;
-use quorarium_core::ask::topics::Topics;
-use quorarium_core::ask::words::list::List;
 use quorarium_core::assist::values::Values;
 use quorarium_core::explain::stall::RollCall;
 use quorarium_core::session::past::bookmark::Bookmark;
+use quorarium_core::tools::can_this_happen::draft::Draft;
+use quorarium_core::tools::can_this_happen::grid::Grid;
+use quorarium_core::tools::can_this_happen::search::Search;
+use quorarium_core::tools::can_this_happen::topics::Topics;
+use quorarium_core::tools::can_this_happen::words::list::List;
 use quorarium_core::tools::find_bug::reach::Bounds;
 use showing::Shown;
 use std::cell::RefCell;

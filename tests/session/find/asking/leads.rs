@@ -3,9 +3,9 @@
 
 use super::ask_within;
 use crate::support::scenarios::open_inline;
-use quorarium_core::ask::search::Search;
 use quorarium_core::catalog::{self, about, own_rules};
 use quorarium_core::session::reporting::runner::run_scenario;
+use quorarium_core::tools::can_this_happen::search::Search;
 use quorarium_engine::protocol::erased::AnyProtocol;
 use quorarium_engine::protocol::rule::Rule;
 use quorarium_engine::sim::action::Action;

@@ -4,7 +4,7 @@
 use super::{ask_within, assert_replays};
 use crate::support::scenarios::open_inline;
 use crate::support::sweep;
-use quorarium_core::ask::search::Verdict;
+use quorarium_core::tools::can_this_happen::search::Verdict;
 use quorarium_engine::protocol::cluster::{ClientId, NodeId};
 use quorarium_engine::protocol::profile::Workload;
 use quorarium_engine::protocol::time::Micros;

@@ -6,12 +6,12 @@
 use super::ask;
 use crate::support::scenarios::{open, open_inline};
 use crate::support::sweep;
-use quorarium_core::ask::draft::Draft;
-use quorarium_core::ask::question::{Question, Subject};
-use quorarium_core::ask::search::{Search, Verdict};
-use quorarium_core::ask::topics::Topics;
 use quorarium_core::catalog::{self, own_rules};
 use quorarium_core::session::Session;
+use quorarium_core::tools::can_this_happen::draft::Draft;
+use quorarium_core::tools::can_this_happen::question::{Question, Subject};
+use quorarium_core::tools::can_this_happen::search::{Search, Verdict};
+use quorarium_core::tools::can_this_happen::topics::Topics;
 use quorarium_core::tools::find_bug::inquiry::Inquiry;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::inspect::LogCell;

@@ -4,14 +4,14 @@ use super::STALE_READ;
 use super::states::{attempt, set_up, step};
 use crate::support::dice::Dice;
 use crate::support::sweep;
-use quorarium_core::ask::plan::Plan;
-use quorarium_core::ask::proof;
-use quorarium_core::ask::question::Question;
-use quorarium_core::ask::topics::Topics;
 use quorarium_core::scenario::condition::Condition;
 use quorarium_core::scenario::parse::parse_statement;
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::tools::can_this_happen::plan::Plan;
+use quorarium_core::tools::can_this_happen::proof;
+use quorarium_core::tools::can_this_happen::question::Question;
+use quorarium_core::tools::can_this_happen::topics::Topics;
 use quorarium_core::tools::find_bug::reach::{Bounds, Ending, Query, Reach};
 use quorarium_engine::protocol::cluster::NodeSet;
 

@@ -3,15 +3,15 @@
 use crate::web::action::commands::commands;
 use crate::web::action::{Commands, UiAction};
 use crate::web::lab::state::LabState;
-use quorarium_core::ask::draft::Draft;
-use quorarium_core::ask::plan::Plan;
-use quorarium_core::ask::question::Question;
-use quorarium_core::ask::search::Search;
-use quorarium_core::ask::topics::Topics;
 use quorarium_core::assist::values::Values;
 use quorarium_core::link;
 use quorarium_core::session::lint::dormant_rules::DormantRule;
 use quorarium_core::session::past::bookmark::Bookmark;
+use quorarium_core::tools::can_this_happen::draft::Draft;
+use quorarium_core::tools::can_this_happen::plan::Plan;
+use quorarium_core::tools::can_this_happen::question::Question;
+use quorarium_core::tools::can_this_happen::search::Search;
+use quorarium_core::tools::can_this_happen::topics::Topics;
 use quorarium_core::tools::find_bug::reach::{Bounds, Report};
 use std::rc::Rc;
 

@@ -3,7 +3,7 @@
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::sharing::Origin;
 use crate::web::lab::state::story::StoryTab;
-use quorarium_core::ask::grid::Grid;
+use quorarium_core::tools::can_this_happen::grid::Grid;
 use quorarium_engine::translation::tr;
 
 impl LabState {

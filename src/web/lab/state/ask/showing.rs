@@ -1,16 +1,16 @@
 //! Opens the run of a Yes or of a failed attempt as a branch, and points the picture at what decides an answer.
 
 use crate::web::lab::state::LabState;
-use quorarium_core::ask::question::{Predicate, Subject};
-use quorarium_core::ask::roll_call;
-use quorarium_core::ask::search::{Search, Verdict};
-use quorarium_core::ask::topics::Topics;
 use quorarium_core::picture::marks::emphasis::Emphasis;
 use quorarium_core::picture::parts::target::Target;
 use quorarium_core::scenario::diagnostic::Diagnostic;
 use quorarium_core::scenario::parse::parse_statement;
 use quorarium_core::session::Session;
 use quorarium_core::session::past::bookmark::{Bookmark, BranchPoint};
+use quorarium_core::tools::can_this_happen::question::{Predicate, Subject};
+use quorarium_core::tools::can_this_happen::roll_call;
+use quorarium_core::tools::can_this_happen::search::{Search, Verdict};
+use quorarium_core::tools::can_this_happen::topics::Topics;
 use quorarium_core::tools::find_bug::reach::Schedule;
 use quorarium_engine::sim::event::EventKind;
 use quorarium_engine::sim::world::World;

@@ -8,7 +8,7 @@ use crate::web::player::Handle;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::{browser, dom_events, icons};
 use js_sys::{Function, Reflect};
-use quorarium_core::ask::grid::{Column, Grid, Place};
+use quorarium_core::tools::can_this_happen::grid::{Column, Grid, Place};
 use quorarium_engine::translation::{lookup, tr};
 use std::cell::Cell;
 use std::rc::Rc;

@@ -3,7 +3,7 @@
 use crate::web::lab::state::LabState;
 use crate::web::lab::view::inspector::why::rule_view;
 use crate::web::lab::view::rule_source::Sources;
-use quorarium_core::ask::search::Search;
+use quorarium_core::tools::can_this_happen::search::Search;
 use quorarium_engine::protocol::rule::Rule;
 use quorarium_engine::translation::tr;
 use yew::prelude::*;

@@ -2,9 +2,9 @@
 
 use crate::web::lab::state::ask::commands::Command;
 use crate::web::widgets::buttons::button;
-use quorarium_core::ask::related::Related;
-use quorarium_core::ask::search::Search;
 use quorarium_core::session::lint::dormant_rules::DormantRule;
+use quorarium_core::tools::can_this_happen::related::Related;
+use quorarium_core::tools::can_this_happen::search::Search;
 use quorarium_core::tools::find_bug::Case;
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;

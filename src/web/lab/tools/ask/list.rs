@@ -5,7 +5,7 @@ use crate::web::lab::state::ask::Ask;
 use crate::web::lab::state::ask::commands::Command;
 use crate::web::player::Handle;
 use crate::web::{browser, dom_events};
-use quorarium_core::ask::words::list::Offer;
+use quorarium_core::tools::can_this_happen::words::list::Offer;
 use quorarium_engine::translation::tr;
 use yew::prelude::*;
 

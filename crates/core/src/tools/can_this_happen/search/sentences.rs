@@ -1,9 +1,9 @@
 //! The answer of a search in words. Only a proof earns "cannot", "impossible" or "safe".
 
 use super::{Search, Verdict};
-use crate::ask::lead_up;
-use crate::ask::question::{Predicate, Question, Subject};
-use crate::ask::topics::Topics;
+use crate::tools::can_this_happen::lead_up;
+use crate::tools::can_this_happen::question::{Predicate, Question, Subject};
+use crate::tools::can_this_happen::topics::Topics;
 use crate::tools::find_bug::reach::Ending;
 use crate::tools::find_bug::reach::bounds::{Stated, assumptions, kinds};
 use crate::tools::find_bug::reach::left_out::LeftOut;

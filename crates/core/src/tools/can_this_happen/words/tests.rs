@@ -2,9 +2,9 @@
 
 use super::list::{List, Offer};
 use super::{Reading, read};
-use crate::ask::question::Question;
-use crate::ask::topics::Topics;
 use crate::session::opening::open::open_scenario;
+use crate::tools::can_this_happen::question::Question;
+use crate::tools::can_this_happen::topics::Topics;
 
 const RAFT: &str = "cluster raft S1 S2 S3
 given S1 log=[1:x=1 2:y=1 3:z=1] role=leader

@@ -5,8 +5,8 @@
 
 use super::tokens::{self, Token, lexicon};
 use super::{Reading, read};
-use crate::ask::question::Question;
-use crate::ask::topics::Topics;
+use crate::tools::can_this_happen::question::Question;
+use crate::tools::can_this_happen::topics::Topics;
 use quorarium_engine::translation::tr;
 
 /// The number of similar questions that are listed if none has all of the words.

@@ -2,7 +2,6 @@
 
 use super::reading::node_of;
 use super::{Column, Grid, Place, Row};
-use crate::ask::topics::join_pairs;
 use crate::catalog::words::is_role;
 use crate::scenario::parse::parse_line;
 use crate::scenario::pasted::{self, HEADINGS, Skipped};
@@ -10,6 +9,7 @@ use crate::scenario::phrase::GivenValue;
 use crate::scenario::statement::Statement;
 use crate::scenario::word::check_name;
 use crate::session::opening::setup::meant_variables;
+use crate::tools::can_this_happen::topics::join_pairs;
 use quorarium_engine::protocol::headline::capitalised;
 use quorarium_engine::translation::tr;
 

@@ -1,11 +1,11 @@
 //! The state that a question is about, and the steps that bring about its premise.
 
-use crate::ask::lead_up;
-use crate::ask::question::{Predicate, Question};
 use crate::scenario::parse::parse_statement;
 use crate::session::Session;
 use crate::session::opening::open::open_scenario;
 use crate::session::past::bookmark::BranchPoint;
+use crate::tools::can_this_happen::lead_up;
+use crate::tools::can_this_happen::question::{Predicate, Question};
 use crate::tools::find_bug::reach::Schedule;
 use crate::tools::find_bug::reach::bounds::quorum;
 use quorarium_engine::protocol::cluster::NodeSet;

@@ -1,7 +1,7 @@
 //! Turns typed words into tokens. Synonyms get the same key, and so do the spellings of a node, an entry or a value.
 
-use crate::ask::topics::{Topics, join_pairs};
 use crate::scenario::word::distance;
+use crate::tools::can_this_happen::topics::{Topics, join_pairs};
 use quorarium_engine::protocol::domain::Numbering;
 use quorarium_engine::protocol::invariant::title;
 

@@ -1,7 +1,7 @@
 //! The words with which people ask each question, as keys of tokens.
 
-use crate::ask::question::{Predicate, Question, Subject};
-use crate::ask::topics::{Entry, Topics};
+use crate::tools::can_this_happen::question::{Predicate, Question, Subject};
+use crate::tools::can_this_happen::topics::{Entry, Topics};
 
 /// One way to ask a question.
 pub struct Pattern {

@@ -1,13 +1,13 @@
 //! Fills the grid from a scenario.
 
 use super::{Grid, Layout, Row};
-use crate::ask::topics::declared;
 use crate::scenario::parse::{parse, parse_line};
 use crate::scenario::phrase::{GivenValue, NodeVerb};
 use crate::scenario::statement::{self, Statement};
 use crate::scenario::word::Word;
 use crate::session::Session;
 use crate::session::opening::setup::meant_variables;
+use crate::tools::can_this_happen::topics::declared;
 use quorarium_engine::protocol::given::timestamp_key;
 
 impl Grid {
