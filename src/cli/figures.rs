@@ -15,7 +15,6 @@ use quorarium_core::lesson::compile::has_front_matter;
 use quorarium_core::lesson::course::parts_of;
 use quorarium_core::link::route::Route;
 use quorarium_core::link::{Kind, Link, Query, figure};
-use quorarium_core::practice::find_family;
 use quorarium_core::scenario::diagnostic::Diagnostic;
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::scenario::word::did_you_mean;
@@ -24,6 +23,7 @@ use quorarium_core::session::past::bookmark::Bookmark;
 use quorarium_core::session::running::capacity::LAB_STEPS_MAX;
 use quorarium_core::tools::experiment::Experiment;
 use quorarium_core::tools::find_bug::{Case, NO_RULE};
+use quorarium_core::tools::practice::find_family;
 use quorarium_engine::wording::plural;
 use std::path::PathBuf;
 

@@ -7,10 +7,10 @@ use super::Failure;
 use super::input::Limits;
 use super::output::{progress, say, warn, write};
 use clap::{ValueEnum, value_parser};
-use quorarium_core::practice::worksheet::{
+use quorarium_core::tools::practice::worksheet::{
     self, Document, LONG_SEEDS, Sheet, to_html, to_markdown,
 };
-use quorarium_core::practice::{Family, families};
+use quorarium_core::tools::practice::{Family, families};
 use quorarium_engine::wording::plural;
 use std::path::PathBuf;
 

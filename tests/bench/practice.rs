@@ -1,6 +1,6 @@
 //! How long a practice problem takes to appear, for every family. The goal is 200 ms.
 
-use quorarium_core::practice::families;
+use quorarium_core::tools::practice::families;
 use thirtyfour::prelude::*;
 
 use crate::harness::Browser;

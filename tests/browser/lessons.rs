@@ -3,7 +3,7 @@
 use quorarium_core::lesson::Block;
 use quorarium_core::lesson::player::Player;
 use quorarium_core::lesson::prose::{Inline, LinkTarget, Prose};
-use quorarium_core::practice::families;
+use quorarium_core::tools::practice::families;
 use serde_json::{Value, json};
 use thirtyfour::prelude::*;
 

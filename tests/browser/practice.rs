@@ -1,7 +1,7 @@
 //! The Practice page, as a student uses it.
 
-use quorarium_core::practice::find_family;
-use quorarium_core::practice::problem::Problem;
+use quorarium_core::tools::practice::find_family;
+use quorarium_core::tools::practice::problem::Problem;
 use thirtyfour::prelude::*;
 
 use crate::course::lesson;

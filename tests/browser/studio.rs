@@ -169,7 +169,7 @@ fn each_kind_lists_its_own_content_and_options() {
         ("learn", None, vec![logs, timeline]),
         ("multi-raft", Some(multi_raft::presets::PRESETS.len()), vec![time, view, timeline]),
         ("speed", Some(EXPERIMENTS.len()), vec![]),
-        ("practice", Some(quorarium_core::practice::families().count()), vec![]),
+        ("practice", Some(quorarium_core::tools::practice::families().count()), vec![]),
         ("write", Some(EXERCISE_LESSONS.iter().map(|it| it.parts.len()).sum()), vec![]),
         ("find/adversary", Some(1), vec![step, timeline]),
         ("find", None, vec![step, view, timeline]),

@@ -9,10 +9,10 @@ mod transactions;
 mod zab;
 
 use crate::support::sweep;
-use quorarium_core::practice::problem::{Figure, Part, Problem};
-use quorarium_core::practice::{families, find_family};
 use quorarium_core::session::Session;
 use quorarium_core::session::reporting::runner::end_of_scenario;
+use quorarium_core::tools::practice::problem::{Figure, Part, Problem};
+use quorarium_core::tools::practice::{families, find_family};
 use quorarium_engine::protocol::digest::Digest;
 use std::collections::{BTreeMap, BTreeSet};
 

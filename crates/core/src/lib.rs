@@ -21,7 +21,6 @@ pub mod lesson;
 pub mod link;
 pub mod live;
 pub mod picture;
-pub mod practice;
 pub mod presets;
 mod random;
 #[cfg(not(target_arch = "wasm32"))]

@@ -4,3 +4,4 @@ pub mod can_this_happen;
 pub mod compare;
 pub mod experiment;
 pub mod find_bug;
+pub mod practice;

@@ -3,7 +3,7 @@
 use super::{Format, students};
 use crate::cli::output::{self, say};
 use crate::cli::{Failure, folder};
-use quorarium_core::practice::worksheet::{Document, Sheet};
+use quorarium_core::tools::practice::worksheet::{Document, Sheet};
 use quorarium_engine::wording::plural;
 use std::collections::BTreeMap;
 use std::fs;

@@ -1,6 +1,6 @@
 //! A student's answers to one problem.
 
-use quorarium_core::practice::problem::Problem;
+use quorarium_core::tools::practice::problem::Problem;
 
 /// In an address, each choice is one digit in this base, and this sign stands for a part without an answer.
 const RADIX: u32 = 36;

@@ -5,8 +5,8 @@ use crate::web::widgets::measured::Measured;
 use crate::web::widgets::svg::image;
 use quorarium_core::picture::Frame;
 use quorarium_core::picture::stills::flow::Flow;
-use quorarium_core::practice::drawing::{describe, describe_log, draw, term_class};
-use quorarium_core::practice::problem::{Figure, LogRow, Message};
+use quorarium_core::tools::practice::drawing::{describe, describe_log, draw, term_class};
+use quorarium_core::tools::practice::problem::{Figure, LogRow, Message};
 use quorarium_engine::translation::tr;
 use yew::prelude::*;
 

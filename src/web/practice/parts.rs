@@ -7,7 +7,7 @@ use crate::web::icons;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::measured::Measured;
 use quorarium_core::explain::sources::source_name;
-use quorarium_core::practice::problem::{Figure, LogRow, Part, Problem};
+use quorarium_core::tools::practice::problem::{Figure, LogRow, Part, Problem};
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 

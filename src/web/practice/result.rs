@@ -5,7 +5,7 @@ use super::record::{GOAL, Outcome};
 use crate::web::icons;
 use crate::web::widgets::icon::{self, icon};
 use quorarium_core::lesson::course::lessons;
-use quorarium_core::practice::problem::Problem;
+use quorarium_core::tools::practice::problem::Problem;
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 

@@ -14,10 +14,10 @@ use crate::web::storage::{Memory, Storage};
 use quorarium_core::assist::check;
 use quorarium_core::link::{Link, Query};
 use quorarium_core::picture::markup::stylesheet::{Theme, stylesheet};
-use quorarium_core::practice::topics::TOPICS;
-use quorarium_core::practice::{families, find_family, still};
 use quorarium_core::scenario::diagnostic::Diagnostic;
 use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::tools::practice::topics::TOPICS;
+use quorarium_core::tools::practice::{families, find_family, still};
 use standalone::assert_standalone;
 use std::collections::BTreeSet;
 

@@ -5,7 +5,7 @@ use super::record::GOAL;
 use super::visit::{Visit, missed};
 use crate::web::icons;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::practice::{Family, Group, families};
+use quorarium_core::tools::practice::{Family, Group, families};
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use super::record::{GOAL, Id, Record};
 use quorarium_core::link::{Link, Query, quotable};
-use quorarium_core::practice::{Family, families, find_family};
+use quorarium_core::tools::practice::{Family, families, find_family};
 use quorarium_engine::translation::tr;
 
 /// New problems have seeds below this number, which keeps their links short enough to type.

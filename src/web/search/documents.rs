@@ -10,13 +10,13 @@ use quorarium_core::lesson::course::{ABOUT, ASKED, TERMS, lessons};
 use quorarium_core::lesson::path::LearningPath;
 use quorarium_core::link::lesson_source::along;
 use quorarium_core::link::ready::ReadyLab;
-use quorarium_core::practice::topics::TOPICS;
 use quorarium_core::presets::{LECTURE_CARDS, PRESETS, Preset};
 use quorarium_core::session::running::multi_raft;
 use quorarium_core::summaries::glossary;
 use quorarium_core::tools::compare::COMPARISONS;
 use quorarium_core::tools::experiment;
 use quorarium_core::tools::find_bug::listed_rules;
+use quorarium_core::tools::practice::topics::TOPICS;
 use quorarium_engine::translation::{in_english, msg};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

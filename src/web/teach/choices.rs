@@ -3,8 +3,8 @@
 use super::WORKSHEETS;
 use crate::class_list;
 use quorarium_core::link::{Query, quotable};
-use quorarium_core::practice::worksheet::{self, LONG_SEEDS, Sheet};
-use quorarium_core::practice::{Family, Group, families};
+use quorarium_core::tools::practice::worksheet::{self, LONG_SEEDS, Sheet};
+use quorarium_core::tools::practice::{Family, Group, families};
 use quorarium_engine::translation::{in_english, tr};
 use std::cell::RefCell;
 

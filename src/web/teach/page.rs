@@ -13,8 +13,8 @@ use crate::web::{icons, site};
 use quorarium_core::lesson::course::{COURSE, CoursePart, Entry};
 use quorarium_core::link::lesson_source::LessonSource;
 use quorarium_core::live::style_sheets;
-use quorarium_core::practice::topics::TOPICS;
 use quorarium_core::presets::{self, LECTURE_CARDS, LECTURES, LectureCard, Preset};
+use quorarium_core::tools::practice::topics::TOPICS;
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 

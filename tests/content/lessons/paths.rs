@@ -6,7 +6,7 @@ use quorarium_core::lesson::collection::{Collection, assemble};
 use quorarium_core::lesson::course::Outline;
 use quorarium_core::lesson::path::LearningPath;
 use quorarium_core::lesson::path::guide::{Guide, Section, Suggestion, Target};
-use quorarium_core::practice::find_family;
+use quorarium_core::tools::practice::find_family;
 
 const PATH: &str = "title = \"Mine\"
 

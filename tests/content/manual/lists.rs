@@ -12,9 +12,9 @@ use quorarium_core::lesson::{Control, Detail};
 use quorarium_core::link::ready::READY_LABS;
 use quorarium_core::link::{Link, QUESTION_PARAMETERS, View};
 use quorarium_core::picture::charts::diagram::DIAGRAMS;
-use quorarium_core::practice::Group;
 use quorarium_core::presets::LECTURE_CARDS;
 use quorarium_core::session::reporting::runner::run_scenario;
+use quorarium_core::tools::practice::Group;
 use quorarium_engine::multi_raft::variables;
 use quorarium_engine::protocols::PROTOCOLS;
 

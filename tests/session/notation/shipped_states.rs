@@ -4,11 +4,11 @@ use super::random_runs::violation;
 use crate::support::files::files_below;
 use crate::support::scenarios::open;
 use crate::support::sweep;
-use quorarium_core::practice::families;
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::session::Session;
 use quorarium_core::tools::compare::Comparison;
 use quorarium_core::tools::find_bug::reach::{Answer, Bounds, Query, Reach};
+use quorarium_core::tools::practice::families;
 use std::collections::BTreeSet;
 use std::fs;
 

@@ -1,8 +1,8 @@
 //! The general families, solved again from the definitions of a majority and of linearizability.
 
 use super::{Examiner, answer, examine, numbers};
-use quorarium_core::practice::problem::{Figure, Operation, Part, Problem};
 use quorarium_core::session::Session;
+use quorarium_core::tools::practice::problem::{Figure, Operation, Part, Problem};
 use quorarium_engine::protocol::command::{Operation as Command, Reply};
 
 examine!(

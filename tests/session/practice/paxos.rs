@@ -1,8 +1,8 @@
 //! The Paxos families, solved again from "Paxos Made Simple" (PMS), §2.2.
 
 use super::{Examiner, answer, examine, numbers};
-use quorarium_core::practice::problem::{Figure, Part, Problem};
 use quorarium_core::session::Session;
+use quorarium_core::tools::practice::problem::{Figure, Part, Problem};
 use std::collections::BTreeSet;
 
 /// A round and a proposer.

@@ -1,8 +1,8 @@
 //! Raft's families, solved from Figure 2 of the paper.
 
 use super::{Examiner, answer, examine, numbers};
-use quorarium_core::practice::problem::{Figure, LogRow, Part, Problem};
 use quorarium_core::session::Session;
+use quorarium_core::tools::practice::problem::{Figure, LogRow, Part, Problem};
 use std::collections::BTreeSet;
 
 fn rows(problem: &Problem) -> &[LogRow] {
@@ -183,7 +183,7 @@ examine!(
 
 #[test]
 fn append_problems_cover_every_case_and_usually_change_the_follower() {
-    let family = quorarium_core::practice::find_family("raft-append").unwrap();
+    let family = quorarium_core::tools::practice::find_family("raft-append").unwrap();
     let parts: Vec<Part> = (1..=200).flat_map(|seed| family.problem(seed).unwrap().parts).collect();
     for unchanged in ["The log stays", "commitIndex stays"] {
         let count = parts.iter().filter(|part| part.verdict.starts_with(unchanged)).count();

@@ -1,10 +1,10 @@
 //! Recovery in two-phase commit, solved again from the rules in chapter 7 of Bernstein, Hadzilacos and Goodman.
 
 use super::{Examiner, answer, examine, numbers};
-use quorarium_core::practice::find_family;
-use quorarium_core::practice::problem::{Figure, Part, Problem};
-use quorarium_core::practice::worksheet::topics;
 use quorarium_core::session::Session;
+use quorarium_core::tools::practice::find_family;
+use quorarium_core::tools::practice::problem::{Figure, Part, Problem};
+use quorarium_core::tools::practice::worksheet::topics;
 use std::collections::BTreeSet;
 
 examine!(

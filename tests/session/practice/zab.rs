@@ -1,8 +1,8 @@
 //! The ZAB families, solved again from the behavior of ZooKeeper's `FastLeaderElection` and `LearnerHandler`.
 
 use super::{Examiner, answer, examine, numbers};
-use quorarium_core::practice::problem::{Figure, LogRow, Part, Problem};
 use quorarium_core::session::Session;
+use quorarium_core::tools::practice::problem::{Figure, LogRow, Part, Problem};
 
 fn rows(problem: &Problem) -> &[LogRow] {
     let Figure::Logs { rows, .. } = &problem.figure else { panic!("{problem:#?}") };

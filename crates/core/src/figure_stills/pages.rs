@@ -4,7 +4,6 @@
 use crate::catalog::{entries, find_protocol};
 use crate::link::{Kind, Query};
 use crate::picture::charts::multi_raft;
-use crate::practice::{self, families, find_family};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::word::unknown;
 use crate::session::running::multi_raft::{MultiRaftSession, presets::PRESETS};
@@ -15,6 +14,7 @@ use crate::tools::find_bug::counterexample::Counterexample;
 use crate::tools::find_bug::search::CounterexampleSearch;
 use crate::tools::find_bug::undecided::Undecided;
 use crate::tools::find_bug::{self, Case};
+use crate::tools::practice::{self, families, find_family};
 use quorarium_engine::protocol::time::Micros;
 
 /// The number of steps that the adversary's run continues for, if no step is wanted. That is about ten proposals.

@@ -16,9 +16,9 @@ use crate::lesson::overview::anchor;
 use crate::lesson::player::{PlayError, ShownBlock};
 use crate::lesson::prose::plain;
 use crate::link::lesson_source::LessonSource;
-use crate::practice::topics::taught_in;
 use crate::reference_pages::ReferencePage;
 use crate::text::escaped;
+use crate::tools::practice::topics::taught_in;
 use quorarium_engine::translation::{lookup, tr};
 use std::rc::Rc;
 
