@@ -3,7 +3,6 @@
 
 use super::Failure;
 use quorarium_core::catalog::{entries, find_protocol};
-use quorarium_core::exercise::catalog::EXERCISE_LESSONS;
 use quorarium_core::language::{ENGLISH, LANGUAGES};
 use quorarium_core::lesson::course::lessons;
 use quorarium_core::lesson::{Block, Lesson};
@@ -13,6 +12,7 @@ use quorarium_core::reference_pages::REFERENCE_PAGES;
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::start_cluster::START_PROTOCOL;
 use quorarium_core::tools::compare::COMPARISONS;
+use quorarium_core::tools::exercise::catalog::EXERCISE_LESSONS;
 use quorarium_core::tools::find_bug::{ADVERSARY, undecided};
 use quorarium_core::tools::practice::families;
 use quorarium_core::tools::practice::worksheet::usual_topics;

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use quorarium_core::exercise::catalog::find_exercise_lesson;
+use quorarium_core::tools::exercise::catalog::find_exercise_lesson;
 use serde_json::json;
 use thirtyfour::prelude::*;
 

@@ -6,8 +6,8 @@ use quorarium_core::link::Link;
 use std::collections::BTreeSet;
 use std::fs;
 
-use quorarium_core::exercise::catalog::EXERCISE_LESSONS;
 use quorarium_core::lesson::course;
+use quorarium_core::tools::exercise::catalog::EXERCISE_LESSONS;
 use quorarium_core::{catalog, presets};
 use thirtyfour::prelude::*;
 

@@ -2,11 +2,11 @@
 
 use quorarium::web::embed::snippets::Tool;
 use quorarium_core::catalog::entries;
-use quorarium_core::exercise::catalog::EXERCISE_LESSONS;
 use quorarium_core::presets;
 use quorarium_core::session::reporting::runner::end_of_scenario;
 use quorarium_core::session::running::multi_raft;
 use quorarium_core::tools::compare::COMPARISONS;
+use quorarium_core::tools::exercise::catalog::EXERCISE_LESSONS;
 use quorarium_core::tools::experiment::EXPERIMENTS;
 use serde_json::Value;
 use thirtyfour::prelude::*;

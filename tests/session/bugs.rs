@@ -3,10 +3,10 @@
 use crate::session::suites::without_search;
 use crate::support::sweep;
 use quorarium_core::custom::NodeCode;
-use quorarium_core::exercise::catalog::FILES;
-use quorarium_core::exercise::tester::Tester;
 use quorarium_core::lesson::collection::{Collection, File, assemble};
 use quorarium_core::lesson::exercise::Exercise;
+use quorarium_core::tools::exercise::catalog::FILES;
+use quorarium_core::tools::exercise::tester::Tester;
 
 /// The title of the only bug that violates liveness rather than safety.
 pub const LIVENESS: &str = "Raft: a majority that elects no leader";

@@ -5,12 +5,12 @@
 use crate::session::bugs::{LIVENESS, bugs, built_in};
 use crate::support::sweep;
 use quorarium_core::custom::NodeCode;
-use quorarium_core::exercise::plan::Plan;
-use quorarium_core::exercise::report::Report;
-use quorarium_core::exercise::script::{Ending, play};
-use quorarium_core::exercise::suites::Suites;
-use quorarium_core::exercise::tester::Tester;
 use quorarium_core::lesson::check::check;
+use quorarium_core::tools::exercise::plan::Plan;
+use quorarium_core::tools::exercise::report::Report;
+use quorarium_core::tools::exercise::script::{Ending, play};
+use quorarium_core::tools::exercise::suites::Suites;
+use quorarium_core::tools::exercise::tester::Tester;
 use std::fs;
 use std::path::Path;
 

@@ -3,12 +3,12 @@
 use crate::session::suites::without_search;
 use crate::support::sweep;
 use quorarium_core::custom::{NodeCode, RUNS_WITHOUT_ERROR};
-use quorarium_core::exercise::failed::Failed;
-use quorarium_core::exercise::plan::Plan;
-use quorarium_core::exercise::report::Report;
-use quorarium_core::exercise::script::{Ending, play};
-use quorarium_core::exercise::suites::Suites;
-use quorarium_core::exercise::tester::Tester;
+use quorarium_core::tools::exercise::failed::Failed;
+use quorarium_core::tools::exercise::plan::Plan;
+use quorarium_core::tools::exercise::report::Report;
+use quorarium_core::tools::exercise::script::{Ending, play};
+use quorarium_core::tools::exercise::suites::Suites;
+use quorarium_core::tools::exercise::tester::Tester;
 use serde::Deserialize;
 use std::fs;
 

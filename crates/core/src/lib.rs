@@ -12,7 +12,6 @@ pub mod catalog;
 pub mod chunks;
 pub mod console;
 pub mod custom;
-pub mod exercise;
 pub mod explain;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod figure_stills;

@@ -4,10 +4,10 @@
 use crate::cli::Failure;
 use crate::cli::output::{progress, say};
 use quorarium_core::custom::NodeCode;
-use quorarium_core::exercise::plan::Plan;
-use quorarium_core::exercise::tester::Tester;
 use quorarium_core::lesson::check::exercises::outcome;
 use quorarium_core::lesson::exercise::Exercise;
+use quorarium_core::tools::exercise::plan::Plan;
+use quorarium_core::tools::exercise::tester::Tester;
 use serde::{Deserialize, Serialize};
 use std::error::Error;
 use std::io::{self, Write};

@@ -1,8 +1,8 @@
 //! The results of one press of Test, as the worker reports them, including any longer searches that follow.
 
-use quorarium_core::exercise::plan::Plan;
-use quorarium_core::exercise::report::{Layer, LayerReport, Report, Verdict};
-use quorarium_core::exercise::search::SearchPlan;
+use quorarium_core::tools::exercise::plan::Plan;
+use quorarium_core::tools::exercise::report::{Layer, LayerReport, Report, Verdict};
+use quorarium_core::tools::exercise::search::SearchPlan;
 use std::rc::Rc;
 
 /// How many schedules that failed before are replayed first, besides the exercise's own.

@@ -6,8 +6,8 @@ use super::results::Results;
 use crate::web::icons;
 use crate::web::widgets::buttons::button;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::exercise::report::{LayerReport, Verdict};
 use quorarium_core::lesson::Block;
+use quorarium_core::tools::exercise::report::{LayerReport, Verdict};
 use quorarium_engine::translation::tr;
 use yew::prelude::*;
 

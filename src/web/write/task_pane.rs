@@ -9,10 +9,10 @@ use crate::web::language::authored;
 use crate::web::storage::LocalStorage;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::{icons, site};
-use quorarium_core::exercise::catalog::EXERCISE_LESSONS;
 use quorarium_core::lesson::exercise::links::{exercise_address, lesson_address};
 use quorarium_core::lesson::prose::{Inline, LinkTarget, Prose, Text};
 use quorarium_core::lesson::{Block, Part};
+use quorarium_core::tools::exercise::catalog::EXERCISE_LESSONS;
 use quorarium_engine::translation::tr;
 use yew::prelude::*;
 

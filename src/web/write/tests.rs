@@ -6,12 +6,12 @@ use super::lines;
 use super::results::Results;
 use crate::web::storage::{Memory, Storage};
 use quorarium_core::custom::NodeCode;
-use quorarium_core::exercise::plan::Plan;
-use quorarium_core::exercise::report::Verdict;
-use quorarium_core::exercise::script::play;
-use quorarium_core::exercise::search::SearchPlan;
-use quorarium_core::exercise::tester::Tester;
 use quorarium_core::link::Query;
+use quorarium_core::tools::exercise::plan::Plan;
+use quorarium_core::tools::exercise::report::Verdict;
+use quorarium_core::tools::exercise::script::play;
+use quorarium_core::tools::exercise::search::SearchPlan;
+use quorarium_core::tools::exercise::tester::Tester;
 use std::rc::Rc;
 
 const RAFT: &str = include_str!("../../../content/exercises/raft.js");

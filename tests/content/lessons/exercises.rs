@@ -3,8 +3,6 @@
 use super::{COURSE, listed, source};
 use crate::support::program::{folder, quorarium, written};
 use quorarium_core::custom::NodeCode;
-use quorarium_core::exercise::catalog::{EXERCISE_LESSONS, FILES};
-use quorarium_core::exercise::script::play;
 use quorarium_core::lesson::check::exercises::Tested;
 use quorarium_core::lesson::check::{check, check_with};
 use quorarium_core::lesson::collection::{Collection, File, assemble};
@@ -13,6 +11,8 @@ use quorarium_core::lesson::exercise::{CodeSolution, solution_file};
 use quorarium_core::lesson::prose::{LinkTarget, plain};
 use quorarium_core::lesson::{Block, DecodeError, Lesson};
 use quorarium_core::link::lesson_source::LessonSource;
+use quorarium_core::tools::exercise::catalog::{EXERCISE_LESSONS, FILES};
+use quorarium_core::tools::exercise::script::play;
 use std::fs;
 use std::io::Write;
 

@@ -1,9 +1,9 @@
 //! A count or a limit in the manual that repeats the code has the same value as the code.
 
 use super::reading::{passage, read, unwrapped};
-use quorarium_core::exercise::catalog::{EXERCISE_LESSONS, find_exercise_lesson};
 use quorarium_core::lesson::course::lessons;
 use quorarium_core::presets::LECTURE_CARDS;
+use quorarium_core::tools::exercise::catalog::{EXERCISE_LESSONS, find_exercise_lesson};
 use quorarium_core::tools::practice::topics::TOPICS;
 
 const WORDS: &str = "zero one two three four five six seven eight nine ten eleven twelve";

@@ -1,8 +1,8 @@
 //! What the simulator does with the answers of a learner's code: faults, invariants, and the description of a step.
 
 use quorarium_core::custom::{NodeCode, RUNS_WITHOUT_ERROR, Ran};
-use quorarium_core::exercise::failed::Failed;
-use quorarium_core::exercise::script::{Ending, play};
+use quorarium_core::tools::exercise::failed::Failed;
+use quorarium_core::tools::exercise::script::{Ending, play};
 
 const RAFT: &str = include_str!("../../../content/exercises/raft.js");
 

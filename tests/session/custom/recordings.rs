@@ -4,11 +4,11 @@ use quorarium::web::action::UiAction;
 use quorarium::web::lab::state::sharing::ScenarioText;
 use quorarium::web::lab::state::{LabState, open_session};
 use quorarium_core::custom::{NodeCode, quickjs, skeleton};
-use quorarium_core::exercise::script::play;
 use quorarium_core::link::Link;
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_core::session::opening::recording::record;
 use quorarium_core::session::reporting::runner::run_scenario;
+use quorarium_core::tools::exercise::script::play;
 use quorarium_engine::protocol::code::{Code, Fault};
 use std::rc::Rc;
 

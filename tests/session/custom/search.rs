@@ -2,13 +2,13 @@
 
 use crate::session::bugs::{LIVENESS, bugs};
 use quorarium_core::custom::{self, NodeCode};
-use quorarium_core::exercise::failed::Failed;
-use quorarium_core::exercise::search::FaultKind::{self, *};
-use quorarium_core::exercise::search::{Search, SearchPlan};
 use quorarium_core::scenario::diagnostic::ErrorKind;
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::setup::after_setup;
+use quorarium_core::tools::exercise::failed::Failed;
+use quorarium_core::tools::exercise::search::FaultKind::{self, *};
+use quorarium_core::tools::exercise::search::{Search, SearchPlan};
 use quorarium_engine::protocol::code::{Code, Fault};
 use std::cell::Cell;
 use std::rc::Rc;

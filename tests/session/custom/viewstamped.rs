@@ -1,12 +1,12 @@
 //! Viewstamped Replication, the example of a protocol other than Raft: how it is tested, described and drawn.
 
 use quorarium_core::custom::NodeCode;
-use quorarium_core::exercise::report::Report;
-use quorarium_core::exercise::script::play;
-use quorarium_core::exercise::suites::Suites;
-use quorarium_core::exercise::tester::Tester;
 use quorarium_core::picture::stills::still::text;
 use quorarium_core::session::Session;
+use quorarium_core::tools::exercise::report::Report;
+use quorarium_core::tools::exercise::script::play;
+use quorarium_core::tools::exercise::suites::Suites;
+use quorarium_core::tools::exercise::tester::Tester;
 
 const EXAMPLE: &str = include_str!("../../../content/exercises/viewstamped.js");
 

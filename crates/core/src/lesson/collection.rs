@@ -6,11 +6,11 @@ use super::path::LearningPath;
 use super::path::read::{PathText, resolve};
 use super::prose::LinkTarget;
 use super::{Block, Detail, GlossaryTerm, Lesson, Part, Place};
-use crate::exercise::catalog::EXERCISE_LESSONS;
-use crate::exercise::plan::Plan;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::word::did_you_mean;
 use crate::text::{natural_order, normalize, straighten_toml};
+use crate::tools::exercise::catalog::EXERCISE_LESSONS;
+use crate::tools::exercise::plan::Plan;
 use serde::Deserialize;
 
 /// A file of a course.

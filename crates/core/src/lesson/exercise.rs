@@ -7,7 +7,7 @@ mod solution;
 pub use solution::{CodeSolution, solution_file, without_solution_line};
 
 use super::prose::Text;
-use crate::exercise::plan::Plan;
+use crate::tools::exercise::plan::Plan;
 use serde::{Deserialize, Serialize};
 
 /// A programming exercise.

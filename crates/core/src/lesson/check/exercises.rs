@@ -2,13 +2,13 @@
 
 use super::super::compile::exercise::{CodeOrigin, ExerciseLines, Fence};
 use crate::custom::NodeCode;
-use crate::exercise::failed::Failed;
-use crate::exercise::plan::Plan;
-use crate::exercise::report::{Report, Verdict};
-use crate::exercise::script::{Ending, play, with_setup};
-use crate::exercise::tester::Tester;
 use crate::lesson::exercise::Exercise;
 use crate::scenario::diagnostic::Diagnostic;
+use crate::tools::exercise::failed::Failed;
+use crate::tools::exercise::plan::Plan;
+use crate::tools::exercise::report::{Report, Verdict};
+use crate::tools::exercise::script::{Ending, play, with_setup};
+use crate::tools::exercise::tester::Tester;
 use quorarium_engine::protocol::code::Fault;
 
 /// The reports so far. A search takes seconds, and many exercises have the same solution and the same tests.

@@ -1,10 +1,10 @@
 //! The addresses of links to exercises, and of links from exercises to lessons.
 
-use crate::exercise::catalog::find_exercise_lesson;
 use crate::lesson::Lesson;
 use crate::lesson::course::lessons;
 use crate::link::Query;
 use crate::link::lesson_source::LessonSource;
+use crate::tools::exercise::catalog::find_exercise_lesson;
 
 /// The address of `write:NAME` in a lesson that came from `source`. The name is `ID` or `ID/PART`.
 pub fn exercise_address(name: &str, lesson: &Lesson, source: &LessonSource) -> String {
