@@ -11,7 +11,7 @@ use super::output::{say, write};
 use super::{Failure, encoding, exit_code, folder};
 use encoding_rs::Encoding;
 use quorarium_core::services::shell::quoted;
-use quorarium_core::trace::{self, Names, Report, Trace};
+use quorarium_core::tools::trace::{self, Names, Report, Trace};
 use std::ffi::OsString;
 use std::fs::{self, File};
 use std::io::{self, BufRead, BufReader};

@@ -4,7 +4,7 @@
 mod simulated;
 
 use quorarium_core::session::opening::open::open_scenario;
-use quorarium_core::trace::{self, Names};
+use quorarium_core::tools::trace::{self, Names};
 use serde_json::Value;
 use std::hint::black_box;
 use std::time::Instant;

@@ -13,7 +13,7 @@ use quorarium_core::link::LINK_MAX;
 use quorarium_core::picture::stills::still;
 use quorarium_core::reference::address;
 use quorarium_core::session::opening::open::open_scenario;
-use quorarium_core::trace::{self, Names, Trace};
+use quorarium_core::tools::trace::{self, Names, Trace};
 use serde_json::Value;
 use std::io::{self, BufReader, Read, Write};
 

@@ -36,7 +36,6 @@ pub mod story;
 pub mod summaries;
 pub mod text;
 pub mod tools;
-pub mod trace;
 
 /// The folder that the page is published in, with a `/` at its end: `QUORARIUM_URL` when this was built.
 pub const PUBLIC_URL: Option<&str> = match option_env!("QUORARIUM_URL") {

@@ -6,3 +6,4 @@ pub mod exercise;
 pub mod experiment;
 pub mod find_bug;
 pub mod practice;
+pub mod trace;

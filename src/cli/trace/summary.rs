@@ -1,6 +1,6 @@
 //! Orders the reports on several traces, so that a finding is the last thing in the terminal.
 
-use quorarium_core::trace::Report;
+use quorarium_core::tools::trace::Report;
 use quorarium_engine::wording::plural;
 use std::path::{Path, PathBuf};
 

@@ -2,7 +2,7 @@
 
 use crate::web::browser::files;
 use crate::web::browser::lazy::{Loading, NOT_LOADED, lazy, load_protocols};
-use quorarium_core::trace::{self, Names};
+use quorarium_core::tools::trace::{self, Names};
 use quorarium_engine::translation::{lookup, tr};
 use web_sys::File;
 

@@ -1,7 +1,7 @@
 //! What happened just before a test failed without waiting, as it does at a panic or at an apply that it does not expect.
 
 use super::{Ending, Observation};
-use crate::trace::{At, Call, Claim, Event, Kind, What};
+use crate::tools::trace::{At, Call, Claim, Event, Kind, What};
 
 /// A panic ends a test within this time.
 const MOMENT_US: u64 = 20_000;

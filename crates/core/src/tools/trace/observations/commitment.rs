@@ -1,9 +1,9 @@
 //! Why an entry that is replicated does not reach the test, or reaches it at another index.
 
 use super::{Ending, OVERDUE_US, Observation};
-use crate::trace::commits::Leaderships;
-use crate::trace::telling::{names, seconds};
-use crate::trace::{At, Call, Claim, Kind, Trace, What};
+use crate::tools::trace::commits::Leaderships;
+use crate::tools::trace::telling::{names, seconds};
+use crate::tools::trace::{At, Call, Claim, Kind, Trace, What};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The highest index that each server has applied.

@@ -1,8 +1,8 @@
 //! Why there is no leader, or none that lasts.
 
 use super::{Ending, OVERDUE_US, Observation, WINDOW_US};
-use crate::trace::telling::{names, seconds};
-use crate::trace::{At, Call, Claim, Event, Kind, What};
+use crate::tools::trace::telling::{names, seconds};
+use crate::tools::trace::{At, Call, Claim, Event, Kind, What};
 use quorarium_engine::wording::plural;
 use std::collections::{BTreeMap, BTreeSet};
 

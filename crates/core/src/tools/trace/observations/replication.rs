@@ -1,8 +1,8 @@
 //! Why a leader's entries do not reach a follower.
 
 use super::{Ending, OVERDUE_US, Observation};
-use crate::trace::telling::seconds;
-use crate::trace::{At, Call, Claim, Kind};
+use crate::tools::trace::telling::seconds;
+use crate::tools::trace::{At, Call, Claim, Kind};
 use quorarium_engine::wording::plural;
 use std::collections::{BTreeMap, BTreeSet};
 
