@@ -5,7 +5,6 @@
 #![forbid(unsafe_code)]
 
 pub mod api;
-pub mod assist;
 #[cfg(target_arch = "wasm32")]
 pub mod bundle;
 pub mod catalog;

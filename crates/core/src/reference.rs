@@ -258,7 +258,7 @@ fn describe_lies(protocol: &dyn AnyProtocol, text: &mut String) {
 
 #[cfg(test)]
 mod tests {
-    use crate::assist::SCENARIOS;
+    use crate::tools::editor_help::SCENARIOS;
 
     /// Types every example into the editor letter by letter, with a multibyte letter in place of each `e`.
     #[test]

@@ -2,6 +2,7 @@
 
 pub mod can_this_happen;
 pub mod compare;
+pub mod editor_help;
 pub mod exercise;
 pub mod experiment;
 pub mod find_bug;

@@ -12,7 +12,6 @@ use crate::web::player::Remote;
 use crate::web::player::address::{Addressed, Keep, Snapshot, saved_text, unpack};
 use crate::web::storage::is_losing_texts;
 use crate::web::widgets::loader::reload_if_outdated;
-use quorarium_core::assist::check;
 use quorarium_core::catalog::custom::is_custom;
 use quorarium_core::link::figure::RestingStop;
 use quorarium_core::link::ready::READY_LABS;
@@ -20,6 +19,7 @@ use quorarium_core::link::{Link, QUESTION_PARAMETERS, Query, Source, TEXT_MAX};
 use quorarium_core::scenario::drawing::PictureChoice;
 use quorarium_core::scenario::section;
 use quorarium_core::session::typed_line::SEED;
+use quorarium_core::tools::editor_help::check;
 use quorarium_engine::translation::tr;
 
 /// The entry points of this chunk.

@@ -11,7 +11,6 @@ pub(crate) mod showing;
 #[cfg(test)]
 mod tests;
 
-use quorarium_core::assist::values::Values;
 use quorarium_core::explain::stall::RollCall;
 use quorarium_core::session::past::bookmark::Bookmark;
 use quorarium_core::tools::can_this_happen::draft::Draft;
@@ -19,6 +18,7 @@ use quorarium_core::tools::can_this_happen::grid::Grid;
 use quorarium_core::tools::can_this_happen::search::Search;
 use quorarium_core::tools::can_this_happen::topics::Topics;
 use quorarium_core::tools::can_this_happen::words::list::List;
+use quorarium_core::tools::editor_help::values::Values;
 use quorarium_core::tools::find_bug::reach::Bounds;
 use showing::Shown;
 use std::cell::RefCell;

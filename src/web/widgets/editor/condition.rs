@@ -3,7 +3,7 @@
 use super::annotations::Problem;
 use super::field::Field;
 use super::scenario::{self, Surroundings};
-use quorarium_core::assist::values::Values;
+use quorarium_core::tools::editor_help::values::Values;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -3,12 +3,12 @@
 use super::annotations::Problem;
 use super::code_mirror::{self, Setup, to_js};
 use crate::web::browser::lazy::{Loading, lazy};
-use quorarium_core::assist::check::is_error;
-use quorarium_core::assist::values::Values;
-use quorarium_core::assist::{Completion, SCENARIOS};
 use quorarium_core::scenario::diagnostic::Diagnostic;
 use quorarium_core::scenario::parse::first_word;
 use quorarium_core::scenario::section;
+use quorarium_core::tools::editor_help::check::is_error;
+use quorarium_core::tools::editor_help::values::Values;
+use quorarium_core::tools::editor_help::{Completion, SCENARIOS};
 use quorarium_engine::protocol::headline::capitalised;
 use quorarium_engine::translation::tr;
 use serde::Serialize;

@@ -3,7 +3,6 @@
 use crate::web::action::commands::commands;
 use crate::web::action::{Commands, UiAction};
 use crate::web::lab::state::LabState;
-use quorarium_core::assist::values::Values;
 use quorarium_core::link;
 use quorarium_core::session::lint::dormant_rules::DormantRule;
 use quorarium_core::session::past::bookmark::Bookmark;
@@ -12,6 +11,7 @@ use quorarium_core::tools::can_this_happen::plan::Plan;
 use quorarium_core::tools::can_this_happen::question::Question;
 use quorarium_core::tools::can_this_happen::search::Search;
 use quorarium_core::tools::can_this_happen::topics::Topics;
+use quorarium_core::tools::editor_help::values::Values;
 use quorarium_core::tools::find_bug::reach::{Bounds, Report};
 use std::rc::Rc;
 
