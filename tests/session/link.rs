@@ -4,7 +4,9 @@ use proptest::collection::vec;
 use proptest::option::of;
 use proptest::prelude::*;
 use proptest::sample::select;
-use quorarium_core::link::{LINK_MAX, Link, Source, View, from_base64url, quotable, to_base64url};
+use quorarium_core::site::link::{
+    LINK_MAX, Link, Source, View, from_base64url, quotable, to_base64url,
+};
 
 fn link() -> impl Strategy<Value = Link> {
     let source = prop_oneof![

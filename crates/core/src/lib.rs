@@ -16,7 +16,6 @@ pub mod explain;
 pub mod figure_stills;
 pub mod language;
 pub mod lesson;
-pub mod link;
 pub mod live;
 pub mod picture;
 pub mod presets;
@@ -28,6 +27,7 @@ pub mod scenario;
 pub mod scene;
 pub mod services;
 pub mod session;
+pub mod site;
 pub mod start_cluster;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod static_pages;

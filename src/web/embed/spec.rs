@@ -2,8 +2,8 @@
 
 use super::options::{Controls, Options, Panel, Subject, is_lesson};
 use quorarium_core::language::{ENGLISH, LANGUAGES};
-use quorarium_core::link::figure::RestingStop;
-use quorarium_core::link::{Kind, Query, quotable};
+use quorarium_core::site::link::figure::RestingStop;
+use quorarium_core::site::link::{Kind, Query, quotable};
 use quorarium_engine::protocol::digest::Digest;
 use quorarium_engine::translation::tr;
 

@@ -5,9 +5,9 @@ use super::{File, lecture, preview, summaries};
 use crate::language::ENGLISH;
 use crate::lesson::course::{ABOUT, COURSE, Overview, is_core};
 use crate::lesson::path::LearningPath;
-use crate::link::lesson_source::along;
 use crate::presets::{LECTURES, Preset};
 use crate::reference_pages::{REFERENCE, REFERENCE_PAGES, ReferencePage};
+use crate::site::link::lesson_source::along;
 use crate::text::escaped;
 
 /// The list of lessons, by chapter.

@@ -4,7 +4,6 @@
 use super::File;
 use crate::lesson::Detail;
 use crate::lesson::player::{Pending, Player};
-use crate::link::View;
 use crate::live::current_styles;
 use crate::picture::charts::client_history;
 use crate::picture::charts::diagram::Diagram;
@@ -25,6 +24,7 @@ use crate::session::Session;
 use crate::session::past::client_history::ClientHistory;
 use crate::session::running::multi_raft::MultiRaftSession;
 use crate::session::running::simulation::Simulation;
+use crate::site::link::View;
 use crate::text::escaped;
 use crate::tools::compare::{self, Comparison, find_comparison};
 use crate::tools::experiment::measurement::Measurement;

@@ -3,8 +3,8 @@
 use super::frame::{Address, Page, REFERENCE_STYLE};
 use super::{File, preview};
 use crate::language::ENGLISH;
-use crate::link::route::Route;
 use crate::reference_pages::ReferencePage;
+use crate::site::link::route::Route;
 
 /// The folder of a reference page, in place of a lesson's id.
 pub(super) fn id(summary: &ReferencePage) -> String {

@@ -1,10 +1,10 @@
 //! Finds the step that shows a line of a reference page, by running scenarios.
 
 use crate::lesson::collection::File;
-use crate::link::{Link, Source};
 use crate::presets;
 use crate::reference_pages::ReferencePage;
 use crate::session::reporting::runner::end_of_scenario;
+use crate::site::link::{Link, Source};
 use quorarium_engine::sim::event::EventKind;
 use quorarium_engine::sim::network::Body;
 use quorarium_engine::sim::trace::TraceLine;

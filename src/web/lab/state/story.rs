@@ -12,7 +12,7 @@ mod tests;
 
 use super::LabState;
 use super::reader::Reader;
-use quorarium_core::link::names;
+use quorarium_core::site::link::names;
 use std::cell::Cell;
 
 names! {

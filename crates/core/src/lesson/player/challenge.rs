@@ -7,7 +7,6 @@ use super::script::{holds, numbered};
 use super::{PlayError, Player, ReaderAction, actions_since};
 use crate::lesson::Block;
 use crate::lesson::solution::parsed;
-use crate::link::Query;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::statement::Statement;
 use crate::session::Session;
@@ -15,6 +14,7 @@ use crate::session::opening::open::STEPS_MAX;
 use crate::session::past::bookmark::BranchPoint;
 use crate::session::resolving::moves::Move;
 use crate::session::running::simulation::Simulation;
+use crate::site::link::Query;
 use quorarium_engine::sim::history::HistoryPoint;
 
 /// The explanation is offered after this many moves without a win.

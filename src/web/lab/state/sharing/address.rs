@@ -3,9 +3,9 @@
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::excursion::Excursion;
 use crate::web::lab::state::story::StoryTab;
-use quorarium_core::link::ready::KUBERNETES;
-use quorarium_core::link::{Link, Query, View};
 use quorarium_core::scenario::drawing::PictureChoice;
+use quorarium_core::site::link::ready::KUBERNETES;
+use quorarium_core::site::link::{Link, Query, View};
 use quorarium_engine::translation::msg;
 
 /// The error for a run that does not fit in a link.
