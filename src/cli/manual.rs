@@ -3,7 +3,7 @@
 use super::output::save;
 use super::{Failure, folder};
 use quorarium_core::repository_url;
-use quorarium_core::static_pages::{self, File};
+use quorarium_core::site::static_pages::{self, File};
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 

@@ -29,8 +29,6 @@ pub mod services;
 pub mod session;
 pub mod site;
 pub mod start_cluster;
-#[cfg(not(target_arch = "wasm32"))]
-pub mod static_pages;
 pub mod story;
 pub mod summaries;
 pub mod text;

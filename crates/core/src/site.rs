@@ -1,3 +1,5 @@
 //! What makes a site of the program: links, static pages, summaries, the manual, and the data for other sites.
 
 pub mod link;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod static_pages;

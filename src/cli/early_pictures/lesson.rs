@@ -12,7 +12,7 @@ use quorarium_core::picture::markup::stylesheet::{Theme, stylesheet};
 use quorarium_core::picture::stills::still::COLUMN;
 use quorarium_core::session::Session;
 use quorarium_core::session::running::multi_raft::MultiRaftSession;
-use quorarium_core::static_pages::Still;
+use quorarium_core::site::static_pages::Still;
 use quorarium_core::text::escaped;
 use serde_json::{Value, json};
 use std::rc::Rc;

@@ -7,7 +7,7 @@ use crate::cli::{Failure, languages, png, summaries};
 use quorarium_core::language::{ENGLISH, LANGUAGES, install, translate_if_covered};
 use quorarium_core::lesson::compile::Source;
 use quorarium_core::lesson::player::PlayError;
-use quorarium_core::static_pages;
+use quorarium_core::site::static_pages;
 use std::path::PathBuf;
 use std::{panic, thread};
 

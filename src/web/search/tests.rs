@@ -8,7 +8,7 @@ use super::ranking::Index;
 use quorarium_core::language::file::File;
 use quorarium_core::language::install;
 use quorarium_core::site::link::route::Route;
-use quorarium_core::static_pages;
+use quorarium_core::site::static_pages;
 use std::path::Path;
 use std::sync::LazyLock;
 

@@ -9,7 +9,7 @@ use quorarium_core::lesson::{Detail, Lesson};
 use quorarium_core::scenario::drawing::PictureKind;
 use quorarium_core::session::Session;
 use quorarium_core::session::running::multi_raft::MultiRaftSession;
-use quorarium_core::static_pages;
+use quorarium_core::site::static_pages;
 use std::rc::Rc;
 
 const LESSON: &str = include_str!("../../data/lessons/combinations.md");

@@ -2,7 +2,7 @@
 
 use super::{listed, source};
 use quorarium_core::lesson::compile::read;
-use quorarium_core::static_pages;
+use quorarium_core::site::static_pages;
 
 const LESSON: &str = include_str!("../../data/lessons/diagrams.md");
 

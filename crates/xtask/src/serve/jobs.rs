@@ -70,7 +70,7 @@ const RULES: &[(&str, &[Job], &[Rust])] = &[
     ("crates/xtask/", &[], &[]),
     ("src/web", &[], &[Rust::WebApp]),
     ("src/cli", &[], &[Rust::Generator]),
-    ("crates/core/src/static_pages", &[], &[Rust::Generator]),
+    ("crates/core/src/site/static_pages", &[], &[Rust::Generator]),
 ];
 
 /// The work after an edit to a file. A file that no rule knows may affect everything.

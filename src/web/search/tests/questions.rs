@@ -8,7 +8,7 @@ use crate::web::search::passages;
 use crate::web::search::words::Analyzer;
 use quorarium_core::lesson::compile;
 use quorarium_core::lesson::course::lessons;
-use quorarium_core::static_pages::{self, File};
+use quorarium_core::site::static_pages::{self, File};
 use serde::Deserialize;
 use std::fs;
 use std::path::Path;

@@ -2,7 +2,7 @@
 
 use super::Place;
 use crate::catalog;
-use crate::static_pages::manual::anchors;
+use crate::site::static_pages::manual::anchors;
 use quorarium_engine::multi_raft;
 use quorarium_engine::protocol::rule::Rule;
 use std::collections::BTreeSet;

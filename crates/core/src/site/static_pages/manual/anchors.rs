@@ -12,7 +12,7 @@ pub(super) fn of_title(title: &str) -> String {
 }
 
 /// The anchor of a list item that starts with a bold question. Several sections may ask the same question.
-pub(in crate::static_pages) fn of_question(section: &str, question: &str) -> String {
+pub(in crate::site::static_pages) fn of_question(section: &str, question: &str) -> String {
     of_title(&format!("{section} {question}"))
 }
 

@@ -1,6 +1,6 @@
 //! Reads the files of `content/questions/`.
 
-use crate::static_pages::File;
+use crate::site::static_pages::File;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
