@@ -9,7 +9,7 @@ use quorarium_core::session::Session;
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_core::site::link::route::Route;
 use quorarium_core::site::link::{Link, Source};
-use quorarium_core::summaries::{Built, Evidence, build};
+use quorarium_core::site::summaries::{Built, Evidence, build};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::sync::LazyLock;

@@ -30,7 +30,6 @@ pub mod session;
 pub mod site;
 pub mod start_cluster;
 pub mod story;
-pub mod summaries;
 pub mod text;
 pub mod tools;
 

@@ -3,3 +3,4 @@
 pub mod link;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod static_pages;
+pub mod summaries;

@@ -11,7 +11,7 @@ use quorarium_core::presets::{LECTURE_CARDS, PRESETS, Preset};
 use quorarium_core::session::running::multi_raft;
 use quorarium_core::site::link::lesson_source::along;
 use quorarium_core::site::link::ready::ReadyLab;
-use quorarium_core::summaries::glossary;
+use quorarium_core::site::summaries::glossary;
 use quorarium_core::tools::compare::COMPARISONS;
 use quorarium_core::tools::exercise::catalog::EXERCISE_LESSONS;
 use quorarium_core::tools::experiment;
