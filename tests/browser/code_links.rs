@@ -1,8 +1,8 @@
 //! Links to scenarios whose nodes run code of their own, or answer from a recording.
 
 use crate::harness::Browser;
-use quorarium_core::reference;
 use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::site::reference;
 
 #[test]
 fn code_in_a_link_runs_after_a_click_and_reaches_the_native_state() {

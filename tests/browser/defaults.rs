@@ -1,7 +1,7 @@
 //! Under default settings, the page leaks nothing and drops nothing.
 
-use quorarium_core::reference;
 use quorarium_core::site::link::{Link, Query};
+use quorarium_core::site::reference;
 use thirtyfour::prelude::*;
 
 use crate::harness::Browser;

@@ -3,7 +3,7 @@
 use thirtyfour::prelude::*;
 
 use crate::harness::Browser;
-use quorarium_core::reference;
+use quorarium_core::site::reference;
 
 #[test]
 fn a_file_opens_in_unicode_and_any_other_encoding_is_named() {

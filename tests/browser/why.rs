@@ -1,6 +1,6 @@
 //! Asking why something has not happened, and applying the remedy.
 
-use quorarium_core::reference;
+use quorarium_core::site::reference;
 use thirtyfour::prelude::*;
 
 use crate::harness::Browser;

@@ -1,10 +1,10 @@
 //! The reference of the scenario language: it has everything, and its examples run.
 
 use crate::support::generated;
-use quorarium_core::reference::{address, entries, llms, markdown};
 use quorarium_core::scenario::condition::Operator;
 use quorarium_core::session::reporting::runner::run_scenario;
 use quorarium_core::session::running::multi_raft::MultiRaftSession;
+use quorarium_core::site::reference::{address, entries, llms, markdown};
 use quorarium_core::tools::compare::Comparison;
 use quorarium_core::tools::experiment::Experiment;
 use quorarium_core::tools::experiment::measurement::Measurement;

@@ -20,8 +20,6 @@ pub mod live;
 pub mod picture;
 pub mod presets;
 mod random;
-#[cfg(not(target_arch = "wasm32"))]
-pub mod reference;
 pub mod reference_pages;
 pub mod scenario;
 pub mod scene;

@@ -2,5 +2,7 @@
 
 pub mod link;
 #[cfg(not(target_arch = "wasm32"))]
+pub mod reference;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod static_pages;
 pub mod summaries;

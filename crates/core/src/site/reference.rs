@@ -93,7 +93,7 @@ pub fn page() -> String {
         body = body.replacen(&format!("<h2>{title}<"), &format!("<h2 id=\"{id}\">{title}<"), 1);
         let _ = write!(contents, "<a href=\"#{id}\">{title}</a>");
     }
-    include_str!("reference.html").replace("{{contents}}", &contents).replace("{{body}}", &body)
+    include_str!("../reference.html").replace("{{contents}}", &contents).replace("{{body}}", &body)
 }
 
 /// The reference for language models, with ten whole scenarios.
