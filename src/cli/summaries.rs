@@ -3,7 +3,7 @@
 use super::output::save;
 use super::{Failure, folder};
 use quorarium_core::lesson::collection::File;
-use quorarium_core::reference_pages::{REFERENCE_PAGES, ReferencePage};
+use quorarium_core::site::reference_pages::{REFERENCE_PAGES, ReferencePage};
 use quorarium_core::site::summaries::build;
 use std::fs;
 use std::path::Path;

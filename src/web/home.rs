@@ -21,7 +21,7 @@ use crate::web::icons;
 use quorarium_core::lesson::course::Overview;
 use quorarium_core::live::style_sheets;
 use quorarium_core::picture::parts::layout::Beside;
-use quorarium_core::reference_pages::{GLOSSARY, ReferencePage};
+use quorarium_core::site::reference_pages::{GLOSSARY, ReferencePage};
 use quorarium_engine::translation::{lookup, tr};
 use quorarium_engine::wording::first_sentence;
 use yew::prelude::*;

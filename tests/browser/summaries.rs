@@ -1,7 +1,7 @@
 //! The reference pages on a screen and on paper, and following a path through the course.
 
 use base64::prelude::*;
-use quorarium_core::reference_pages::REFERENCE_PAGES;
+use quorarium_core::site::reference_pages::REFERENCE_PAGES;
 use serde_json::json;
 use thirtyfour::prelude::*;
 

@@ -20,7 +20,6 @@ pub mod live;
 pub mod picture;
 pub mod presets;
 mod random;
-pub mod reference_pages;
 pub mod scenario;
 pub mod scene;
 pub mod services;

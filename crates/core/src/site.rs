@@ -3,6 +3,7 @@
 pub mod link;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod reference;
+pub mod reference_pages;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod static_pages;
 pub mod summaries;

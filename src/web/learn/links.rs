@@ -15,8 +15,8 @@ use quorarium_core::lesson::course::{
 };
 use quorarium_core::lesson::overview::anchor;
 use quorarium_core::lesson::passage::Kind;
-use quorarium_core::reference_pages::ReferencePage;
 use quorarium_core::site::link::lesson_source::{ENDING, LessonSource, along, resuming};
+use quorarium_core::site::reference_pages::ReferencePage;
 use quorarium_core::tools::practice::topics::taught_in;
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;

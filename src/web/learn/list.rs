@@ -11,7 +11,7 @@ use quorarium_core::lesson::path::LearningPath;
 use quorarium_core::lesson::progress::Progress;
 use quorarium_core::lesson::progress::onward::Onward;
 use quorarium_core::lesson::progress::record::Record;
-use quorarium_core::reference_pages::REFERENCE_PAGES;
+use quorarium_core::site::reference_pages::REFERENCE_PAGES;
 use quorarium_engine::translation::{lookup, tr};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;

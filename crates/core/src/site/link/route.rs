@@ -7,7 +7,7 @@ pub use repair::repaired;
 use super::quotable;
 use super::ready::ReadyLab;
 use crate::catalog::find_protocol;
-use crate::reference_pages::{GLOSSARY, ReferencePage};
+use crate::site::reference_pages::{GLOSSARY, ReferencePage};
 use quorarium_engine::translation::tr;
 
 /// A page.

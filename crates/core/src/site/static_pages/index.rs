@@ -6,8 +6,8 @@ use crate::language::ENGLISH;
 use crate::lesson::course::{ABOUT, COURSE, Overview, is_core};
 use crate::lesson::path::LearningPath;
 use crate::presets::{LECTURES, Preset};
-use crate::reference_pages::{REFERENCE, REFERENCE_PAGES, ReferencePage};
 use crate::site::link::lesson_source::along;
+use crate::site::reference_pages::{REFERENCE, REFERENCE_PAGES, ReferencePage};
 use crate::text::escaped;
 
 /// The list of lessons, by chapter.

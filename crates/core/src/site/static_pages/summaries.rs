@@ -3,8 +3,8 @@
 use super::frame::{Address, Page, REFERENCE_STYLE};
 use super::{File, preview};
 use crate::language::ENGLISH;
-use crate::reference_pages::ReferencePage;
 use crate::site::link::route::Route;
+use crate::site::reference_pages::ReferencePage;
 
 /// The folder of a reference page, in place of a lesson's id.
 pub(super) fn id(summary: &ReferencePage) -> String {

@@ -3,7 +3,7 @@
 use super::steps::{Evidence, Runs};
 use super::{comparison, glossary, summary};
 use crate::lesson::collection::File;
-use crate::reference_pages::{COMPARISON, GLOSSARY, ReferencePage};
+use crate::site::reference_pages::{COMPARISON, GLOSSARY, ReferencePage};
 use serde::de::DeserializeOwned;
 
 /// A reference page that has been built.

@@ -2,7 +2,7 @@
 
 use super::{article, sentences};
 use crate::lesson::course::{TAUGHT, TERMS, headword, lessons};
-use crate::reference_pages::GLOSSARY;
+use crate::site::reference_pages::GLOSSARY;
 use crate::text::escaped;
 use quorarium_engine::translation::{lookup, tr};
 

@@ -2,9 +2,9 @@
 
 use crate::lesson::collection::File;
 use crate::presets;
-use crate::reference_pages::ReferencePage;
 use crate::session::reporting::runner::end_of_scenario;
 use crate::site::link::{Link, Source};
+use crate::site::reference_pages::ReferencePage;
 use quorarium_engine::sim::event::EventKind;
 use quorarium_engine::sim::network::Body;
 use quorarium_engine::sim::trace::TraceLine;

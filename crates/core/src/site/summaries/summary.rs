@@ -5,7 +5,7 @@ use super::article;
 use super::built::Built;
 use super::steps::{Evidence, Runs};
 use crate::catalog::find_protocol;
-use crate::reference_pages::ReferencePage;
+use crate::site::reference_pages::ReferencePage;
 use crate::text::escaped;
 use quorarium_engine::protocol::erased::AnyProtocol;
 use quorarium_engine::protocol::invariant;
