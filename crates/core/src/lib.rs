@@ -12,8 +12,6 @@ pub mod chunks;
 pub mod console;
 pub mod custom;
 pub mod explain;
-#[cfg(not(target_arch = "wasm32"))]
-pub mod figure_stills;
 pub mod language;
 pub mod lesson;
 pub mod live;

@@ -1,5 +1,7 @@
 //! What makes a site of the program: links, static pages, summaries, the manual, and the data for other sites.
 
+#[cfg(not(target_arch = "wasm32"))]
+pub mod figure_stills;
 pub mod link;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod reference;
