@@ -49,8 +49,7 @@ use clap::{CommandFactory, Parser, Subcommand};
 use input::Limits;
 #[cfg(not(feature = "png"))]
 use png as gif;
-use quorarium_core::site::reference;
-use quorarium_core::start_cluster;
+use quorarium_core::site::{reference, start_cluster};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use strict::Strict;

@@ -10,7 +10,7 @@ use quorarium_core::presets;
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::site::link::ready::READY_LABS;
 use quorarium_core::site::reference_pages::REFERENCE_PAGES;
-use quorarium_core::start_cluster::START_PROTOCOL;
+use quorarium_core::site::start_cluster::START_PROTOCOL;
 use quorarium_core::tools::compare::COMPARISONS;
 use quorarium_core::tools::exercise::catalog::EXERCISE_LESSONS;
 use quorarium_core::tools::find_bug::{ADVERSARY, undecided};

@@ -18,7 +18,7 @@ use quorarium_core::site::link::lesson_source::is_list;
 use quorarium_core::site::link::ready::ReadyLab;
 use quorarium_core::site::link::route::Route;
 use quorarium_core::site::reference_pages::{GLOSSARY, ReferencePage};
-use quorarium_core::start_cluster::START_PROTOCOL;
+use quorarium_core::site::start_cluster::START_PROTOCOL;
 use quorarium_engine::protocols::{Missing, ProtocolEntry};
 use quorarium_engine::translation::{is_translating, lookup, tr};
 use yew::prelude::*;

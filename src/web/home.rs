@@ -54,7 +54,7 @@ impl StartCluster {
         let mut lab = LiveLab::new(remote, state);
         lab.appearance.beside = Beside::Writes;
         lab.appearance.emphasis =
-            quorarium_core::start_cluster::emphasis(&lab.state.run.shown.scene);
+            quorarium_core::site::start_cluster::emphasis(&lab.state.run.shown.scene);
         if should_play {
             lab.apply(UiAction::TogglePlay)?;
         }

@@ -1,7 +1,7 @@
-//! The start page's cluster: its requests, its caption and what it announces. [`quorarium_core::start_cluster`] has its initial state and its static picture.
+//! The start page's cluster: its requests, its caption and what it announces. [`quorarium_core::site::start_cluster`] has its initial state and its static picture.
 
 use super::lab::state::LabState;
-use quorarium_core::start_cluster;
+use quorarium_core::site::start_cluster;
 use quorarium_engine::sim::event::EventKind;
 
 /// Creates a cluster that has a leader and a write in flight.

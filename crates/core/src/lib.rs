@@ -23,7 +23,6 @@ pub mod scene;
 pub mod services;
 pub mod session;
 pub mod site;
-pub mod start_cluster;
 pub mod story;
 pub mod text;
 pub mod tools;

@@ -6,6 +6,7 @@ pub mod link;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod reference;
 pub mod reference_pages;
+pub mod start_cluster;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod static_pages;
 pub mod summaries;
