@@ -11,9 +11,9 @@ use super::{embed, home, lab, language, learn, present, studio, summaries, teach
 use gloo_events::EventListener;
 use quorarium_core::catalog::custom::is_custom;
 use quorarium_core::catalog::find_protocol;
-use quorarium_core::chunks::fetch_scenarios;
 use quorarium_core::lesson::course::{challenged_in, lessons};
 use quorarium_core::picture::layouts::stage;
+use quorarium_core::site::chunks::fetch_scenarios;
 use quorarium_core::site::link::lesson_source::is_list;
 use quorarium_core::site::link::ready::ReadyLab;
 use quorarium_core::site::link::route::Route;

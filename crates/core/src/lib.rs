@@ -8,7 +8,6 @@ pub mod api;
 #[cfg(target_arch = "wasm32")]
 pub mod bundle;
 pub mod catalog;
-pub mod chunks;
 pub mod console;
 pub mod custom;
 pub mod explain;

@@ -1,5 +1,6 @@
 //! What makes a site of the program: links, static pages, summaries, the manual, and the data for other sites.
 
+pub mod chunks;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod figure_stills;
 pub mod link;

@@ -7,18 +7,18 @@
 //! A chunk's file repeats the code that it shares with other chunks. If only the chunk `OTHER` loads it, name it
 //! `NAME_after_OTHER`, and its file leaves out whatever that chunk has brought.
 //!
-//! The chunk `scenarios` holds the parser and the conditions (see [`quorarium_core::chunks`]). A chunk that uses either must come after
+//! The chunk `scenarios` holds the parser and the conditions (see [`quorarium_core::site::chunks`]). A chunk that uses either must come after
 //! it, directly or by way of another chunk. Loading `NAME_after_scenarios` loads `scenarios` first, and its file is called just
 //! `NAME`. There are two exceptions. The console opens at once, and the lab holds its commands back until the parser is there.
 //! Write a node has the parser in its own file.
 
 use super::{StyleSheet, files};
 use quorarium_core::catalog::{custom, find_protocol};
-use quorarium_core::chunks::fetch_scenarios;
 use quorarium_core::live::style_sheets;
 use quorarium_core::picture::layouts::{plain, stage};
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::scenario::section::SectionKind;
+use quorarium_core::site::chunks::fetch_scenarios;
 use quorarium_engine::protocols::{Missing, ProtocolEntry};
 use quorarium_engine::translation::{lookup, msg, tr};
 use std::any::Any;
