@@ -4,7 +4,6 @@
 //! the web app or the command line needs it, and may change in any release.
 #![forbid(unsafe_code)]
 
-pub mod api;
 #[cfg(target_arch = "wasm32")]
 pub mod bundle;
 pub mod catalog;

@@ -4,6 +4,7 @@ pub mod chunks;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod figure_stills;
 pub mod link;
+pub mod npm;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod reference;
 pub mod reference_pages;

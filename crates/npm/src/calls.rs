@@ -1,7 +1,7 @@
 //! The calls that need no session.
 
 use crate::values::{JsResult, result_to_js, text, to_js};
-use quorarium_core::api::{self, lists};
+use quorarium_core::site::npm::{self, lists};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 /// Returns the protocols that a `cluster` line can name.
@@ -30,7 +30,7 @@ pub fn scenarios() -> JsResult<JsValue> {
 pub fn run(
     #[wasm_bindgen(js_name = text, unchecked_param_type = "string")] scenario: &JsValue,
 ) -> JsResult<JsValue> {
-    result_to_js(api::run(&text(scenario, "a scenario")?))
+    result_to_js(npm::run(&text(scenario, "a scenario")?))
 }
 
 /// Returns the version of the package.

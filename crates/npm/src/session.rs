@@ -1,9 +1,9 @@
 //! A session as a class.
 
 use crate::values::{JsResult, result_to_js, step, step_or, still_step, text, to_js, to_js_error};
-use quorarium_core::api::{self, ApiResult, Still, lists};
 use quorarium_core::session::lint;
 use quorarium_core::session::opening::open::OpenedScenario;
+use quorarium_core::site::npm::{self, ApiResult, Still, lists};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 /// A run of one cluster: its recorded steps, the current step, and the branches created by acting at an earlier step. A
@@ -41,7 +41,7 @@ impl Session {
     pub fn open(
         #[wasm_bindgen(js_name = text, unchecked_param_type = "string")] scenario: &JsValue,
     ) -> JsResult<Session> {
-        Session::of(api::open(&text(scenario, "a scenario")?))
+        Session::of(npm::open(&text(scenario, "a scenario")?))
     }
 
     /// Opens a built-in scenario by name, such as `raft/figure-8`, and runs it to the end. `scenarios()` lists the
@@ -51,7 +51,7 @@ impl Session {
     pub fn named(
         #[wasm_bindgen(unchecked_param_type = "string")] name: &JsValue,
     ) -> JsResult<Session> {
-        Session::of(api::named(&text(name, "the name of a scenario")?))
+        Session::of(npm::named(&text(name, "the name of a scenario")?))
     }
 
     /// The errors that occurred when the scenario was opened, in line order: impossible actions and failed
@@ -123,14 +123,14 @@ impl Session {
     /// Does not throw.
     #[wasm_bindgen(unchecked_return_type = "Step | null")]
     pub fn step(&mut self) -> JsResult<JsValue> {
-        to_js(&api::step(&mut self.session))
+        to_js(&npm::step(&mut self.session))
     }
 
     /// Goes one step back. Returns `false` if the session is already at step 0.
     ///
     /// Does not throw.
     pub fn back(&mut self) -> bool {
-        api::back(&mut self.session)
+        npm::back(&mut self.session)
     }
 
     /// Jumps to a step of the current branch, from 0 to `lastStep`.
@@ -140,7 +140,7 @@ impl Session {
         &mut self,
         #[wasm_bindgen(js_name = step, unchecked_param_type = "number")] to: &JsValue,
     ) -> JsResult<()> {
-        api::seek(&mut self.session, step(to)?).map_err(to_js_error)
+        npm::seek(&mut self.session, step(to)?).map_err(to_js_error)
     }
 
     /// Runs one statement of the scenario language, such as `crash A`, `cut A-B`, `request x=1`, `run 2s`,
@@ -156,7 +156,7 @@ impl Session {
         #[wasm_bindgen(unchecked_param_type = "string")] statement: &JsValue,
     ) -> JsResult<()> {
         let statement = text(statement, "a statement")?;
-        api::perform(&mut self.session, &statement).map_err(to_js_error)
+        npm::perform(&mut self.session, &statement).map_err(to_js_error)
     }
 
     /// Returns the state at the current step: nodes, messages in flight, cut links and clients. `quorarium run --json`
@@ -165,7 +165,7 @@ impl Session {
     /// Does not throw.
     #[wasm_bindgen(unchecked_return_type = "State")]
     pub fn state(&self) -> JsResult<JsValue> {
-        to_js(&api::state(&self.session))
+        to_js(&npm::state(&self.session))
     }
 
     /// Explains steps `from` to `to` (inclusive) of the current branch: what happened, why, and which rule of which
@@ -178,7 +178,7 @@ impl Session {
         #[wasm_bindgen(unchecked_param_type = "number")] from: &JsValue,
         #[wasm_bindgen(unchecked_param_type = "number")] to: &JsValue,
     ) -> JsResult<JsValue> {
-        result_to_js(api::tell(&self.session, step(from)?, step(to)?))
+        result_to_js(npm::tell(&self.session, step(from)?, step(to)?))
     }
 
     /// Returns steps `from` to `to` (inclusive) of the current branch without explanations, for drawing a timeline. By
@@ -236,7 +236,7 @@ impl Session {
         &self,
         #[wasm_bindgen(unchecked_param_type = "string")] condition: &JsValue,
     ) -> JsResult<JsValue> {
-        result_to_js(api::check(&self.session, &text(condition, "a condition")?))
+        result_to_js(npm::check(&self.session, &text(condition, "a condition")?))
     }
 
     /// Exports the run up to the current step as a scenario. Replaying it produces the same fingerprint. Later steps
@@ -280,6 +280,6 @@ impl Session {
 
 impl Session {
     fn still(&mut self, form: Still, options: JsValue) -> JsResult<String> {
-        api::still(&mut self.session, form, still_step(options)?).map_err(to_js_error)
+        npm::still(&mut self.session, form, still_step(options)?).map_err(to_js_error)
     }
 }

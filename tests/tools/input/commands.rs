@@ -1,8 +1,8 @@
 //! Every command that an earlier release accepted is still sent as it was, with a warning if it is ambiguous.
 
 use crate::support::sweep;
-use quorarium_core::api;
 use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::site::npm;
 use quorarium_engine::protocol::command::Operation;
 
 const ELECTED: &str = "cluster raft 3\ntimeout A\nsettle\n";
@@ -86,20 +86,20 @@ fn every_short_word_that_the_first_release_accepted_is_accepted_and_can_be_sent_
 
 #[test]
 fn the_api_opens_a_misleading_line_but_gives_no_result_for_it() {
-    let opened = api::open(&format!("{ELECTED}request x+=1")).unwrap();
+    let opened = npm::open(&format!("{ELECTED}request x+=1")).unwrap();
     assert_eq!((opened.problems.len(), opened.warnings[0].line), (0, 4));
-    assert_eq!(api::run(&format!("{ELECTED}request x:1")).unwrap().code, 2);
+    assert_eq!(npm::run(&format!("{ELECTED}request x:1")).unwrap().code, 2);
 
     let mut session = opened.session;
     let step = session.position();
     for line in ["request x+=1", "request Rx1", "never A.log[0] = 1"] {
-        assert!(api::perform(&mut session, line).unwrap_err().is_misleading(), "{line}");
+        assert!(npm::perform(&mut session, line).unwrap_err().is_misleading(), "{line}");
     }
-    assert!(api::check(&session, "A.log[0] = 1").unwrap_err().is_misleading());
+    assert!(npm::check(&session, "A.log[0] = 1").unwrap_err().is_misleading());
     assert_eq!(session.position(), step);
 
     // The program may still write any key, as any client.
     for line in ["request \"x+=1\"", "never A.state[later] = 5", "never c9.heard = 7"] {
-        assert_eq!(api::perform(&mut session, line), Ok(()), "{line}");
+        assert_eq!(npm::perform(&mut session, line), Ok(()), "{line}");
     }
 }

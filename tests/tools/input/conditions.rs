@@ -2,10 +2,10 @@
 
 use super::{CASES, all_end_with};
 use crate::support::program::{file, quorarium};
-use quorarium_core::api;
 use quorarium_core::lesson::compile;
 use quorarium_core::presets::PRESETS;
 use quorarium_core::session::opening::open::open_scenario;
+use quorarium_core::site::npm;
 use quorarium_core::tools::compare::Comparison;
 use quorarium_engine::protocol::value::Value;
 use std::collections::BTreeSet;
@@ -92,13 +92,13 @@ fn leader_and_follower_are_roles_in_zab_and_zookeeper() {
 fn every_reader_checks_the_words() {
     const SAYS: &str = "did you mean \"candidate\"?";
     let never = "never any.role = canidate";
-    let mut opened = api::open(&format!("cluster raft 3\n{never}\nstep 3")).unwrap();
+    let mut opened = npm::open(&format!("cluster raft 3\n{never}\nstep 3")).unwrap();
     assert!(opened.problems.len() == 1 && opened.problems[0].message.ends_with(SAYS));
     assert_eq!(opened.session.position(), 3, "a link to such a scenario still opens");
-    assert!(api::perform(&mut opened.session, never).unwrap_err().message.ends_with(SAYS));
-    assert!(api::check(&opened.session, "A.role = canidate").unwrap_err().message.ends_with(SAYS));
+    assert!(npm::perform(&mut opened.session, never).unwrap_err().message.ends_with(SAYS));
+    assert!(npm::check(&opened.session, "A.role = canidate").unwrap_err().message.ends_with(SAYS));
     assert_eq!(
-        api::perform(&mut opened.session, "never leader = D"),
+        npm::perform(&mut opened.session, "never leader = D"),
         Ok(()),
         "D may be added later"
     );
