@@ -1,7 +1,7 @@
 //! The page's own fonts, for which the pictures are laid out.
 
 use base64::prelude::{BASE64_STANDARD, Engine};
-use quorarium_core::live::style_sheets;
+use quorarium_core::assets::live::style_sheets;
 
 /// The name and the contents of each file. In a PNG, a character that a font lacks comes from the first one that has it.
 pub const FONTS: [(&str, &[u8]); 4] = [

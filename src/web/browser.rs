@@ -13,7 +13,7 @@ use gloo_render::{AnimationFrame, request_animation_frame};
 use gloo_utils::{document, window};
 use js_sys::futures::JsFuture;
 use js_sys::{Object, Promise};
-use quorarium_core::live::current_styles;
+use quorarium_core::assets::live::current_styles;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};

@@ -13,7 +13,7 @@ use super::browser::lazy::lazy;
 use super::player::page::Page;
 use super::player::player;
 use page::ComparePage;
-use quorarium_core::live::style_sheets;
+use quorarium_core::assets::live::style_sheets;
 use yew::prelude::*;
 
 /// The styles.

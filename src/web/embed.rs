@@ -22,4 +22,4 @@ pub(crate) mod splice;
 
 /// The styles.
 #[cfg(target_arch = "wasm32")]
-pub const STYLE: &str = quorarium_core::live::style_sheets!("embed.css");
+pub const STYLE: &str = quorarium_core::assets::live::style_sheets!("embed.css");

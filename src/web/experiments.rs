@@ -11,7 +11,7 @@ use super::browser::worker;
 use super::player::page::Page;
 use super::player::player;
 use figure::{Figure, Room};
-use quorarium_core::live::style_sheets;
+use quorarium_core::assets::live::style_sheets;
 use quorarium_core::session::Session;
 use quorarium_engine::protocol::time::Micros;
 use yew::prelude::*;

@@ -23,7 +23,7 @@ pub use runs::refusal;
 use super::browser::lazy::lazy;
 use super::player::page::Page;
 use super::player::player;
-use quorarium_core::live::style_sheets;
+use quorarium_core::assets::live::style_sheets;
 use yew::prelude::*;
 
 pub const STYLE: &str =

@@ -22,7 +22,7 @@ mod qr;
 pub(crate) mod slide;
 
 /// The styles.
-pub const STYLE: &str = quorarium_core::live::style_sheets!("present.css");
+pub const STYLE: &str = quorarium_core::assets::live::style_sheets!("present.css");
 
 /// Goes to another address and keeps presenting there, unless that address is a list of lessons.
 #[cfg(target_arch = "wasm32")]

@@ -7,7 +7,7 @@ use super::player::document;
 use super::player::page::Page;
 use super::widgets::loader::{Show, loader};
 use super::widgets::shell::{failed, loading};
-use quorarium_core::live::style_sheets;
+use quorarium_core::assets::live::style_sheets;
 use quorarium_core::site::reference_pages::ReferencePage;
 use quorarium_core::site::summaries::{OPENING, glossary};
 use quorarium_engine::translation::{lookup, tr};

@@ -4,15 +4,13 @@
 //! the web app or the command line needs it, and may change in any release.
 #![forbid(unsafe_code)]
 
-#[cfg(target_arch = "wasm32")]
-pub mod bundle;
+pub mod assets;
 pub mod catalog;
 pub mod console;
 pub mod custom;
 pub mod explain;
 pub mod language;
 pub mod lesson;
-pub mod live;
 pub mod picture;
 pub mod presets;
 mod random;

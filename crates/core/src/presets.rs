@@ -5,7 +5,7 @@
 
 mod lectures;
 
-use crate::live::current_text;
+use crate::assets::live::current_text;
 use crate::scenario::parse::parse_statement;
 use quorarium_engine::sim::history::AnnotationKind;
 

@@ -2,11 +2,11 @@
 
 use super::{LAYOUTS, frame};
 use crate::cli::first_screens::draws_subject;
+use quorarium_core::assets::live::style_sheets;
 use quorarium_core::lesson::Lesson;
 use quorarium_core::lesson::passage::Kind;
 use quorarium_core::lesson::player::{PlayError, Player};
 use quorarium_core::lesson::reading::{Heading, Reading, Run};
-use quorarium_core::live::style_sheets;
 use quorarium_core::picture::charts::multi_raft::{Moment, still};
 use quorarium_core::picture::markup::stylesheet::{Theme, stylesheet};
 use quorarium_core::picture::stills::still::COLUMN;

@@ -13,8 +13,8 @@
 //! Write a node has the parser in its own file.
 
 use super::{StyleSheet, files};
+use quorarium_core::assets::live::style_sheets;
 use quorarium_core::catalog::{custom, find_protocol};
-use quorarium_core::live::style_sheets;
 use quorarium_core::picture::layouts::{plain, stage};
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::scenario::section::SectionKind;

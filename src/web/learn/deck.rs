@@ -11,11 +11,11 @@ use crate::web::player::{Playable, find};
 use crate::web::present::command::Command;
 use crate::web::present::notes::NotesUpdate;
 use crate::web::present::rounds::Round;
+use quorarium_core::assets::live::style_sheets;
 use quorarium_core::lesson::Block;
 use quorarium_core::lesson::passage::{Kind, Passage};
 use quorarium_core::lesson::player::ShownBlock;
 use quorarium_core::lesson::prose::{Prose, plain};
-use quorarium_core::live::style_sheets;
 use quorarium_engine::translation::{is_translating, tr};
 use yew::prelude::*;
 

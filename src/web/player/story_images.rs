@@ -4,7 +4,7 @@ use crate::web::browser::lazy::lazy;
 use crate::web::browser::{self, files, png};
 use crate::web::widgets::still_buttons::StillButtons;
 use gloo_timers::future::TimeoutFuture;
-use quorarium_core::live::style_sheets;
+use quorarium_core::assets::live::style_sheets;
 use quorarium_core::picture::markup::stylesheet::with_fixed_theme;
 use quorarium_core::scenario::drawing::PictureChoice;
 use quorarium_core::session::opening::open::open_shared;

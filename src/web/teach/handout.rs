@@ -11,7 +11,7 @@ use crate::web::player::address::{Keep, Snapshot};
 use crate::web::player::{Playable, Remote, player, unhandled};
 use crate::web::widgets::buttons::{button, segment};
 use gloo_timers::callback::Timeout;
-use quorarium_core::live::style_sheets;
+use quorarium_core::assets::live::style_sheets;
 use quorarium_core::scenario::drawing::PictureChoice;
 use quorarium_core::scenario::section;
 use quorarium_core::session::opening::open::open_with_capacity;

@@ -4,7 +4,7 @@ use super::buttons::close_button;
 use super::icon::{self, icon};
 use crate::web::action::Sheet;
 use crate::web::{browser, icons};
-use quorarium_core::live::style_sheets;
+use quorarium_core::assets::live::style_sheets;
 use quorarium_engine::translation::tr;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;

@@ -8,7 +8,7 @@ pub mod images;
 mod picture;
 
 use self::picture::Figures;
-use crate::live::style_sheets;
+use crate::assets::live::style_sheets;
 use crate::scenario::subject::Subject;
 use crate::session::Session;
 use crate::session::past::bookmark::Bookmark;

@@ -27,7 +27,7 @@ use crate::{data, files, install, progress, sources};
 const PROGRAM_FOLDER: &str = "program";
 const PROGRAM: Program = Program { js: "program/page.js", wasm: "program/page_bg.wasm" };
 
-/// The folders whose style sheets and scenarios the program reads at run time. See `crates/core/src/live.rs`.
+/// The folders whose style sheets and scenarios the program reads at run time. See `crates/core/src/assets/live.rs`.
 const LIVE_FOLDERS: [&str; 4] = ["static", "content/scenarios", "content/find", "content/figures"];
 
 pub struct DevPage<'a> {
@@ -235,7 +235,7 @@ fn tool_build(project: &Project, binary: &str) -> Command {
     cargo
 }
 
-/// The text of each file that `crates/core/src/live.rs` may ask for, by its path.
+/// The text of each file that `crates/core/src/assets/live.rs` may ask for, by its path.
 fn live_files(root: &Path) -> Result<Value> {
     let mut files = Map::new();
     for path in sources::files(root) {

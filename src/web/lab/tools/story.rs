@@ -19,7 +19,7 @@ use crate::web::widgets::editor::{Editor, Rejected, Status};
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::saved::{SavedList, unsaved_warning};
 use field::Field;
-use quorarium_core::live::style_sheets;
+use quorarium_core::assets::live::style_sheets;
 use quorarium_core::scenario::parse::is_history;
 use quorarium_core::session::Session;
 use quorarium_core::site::link::quotable;

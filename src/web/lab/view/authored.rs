@@ -3,7 +3,7 @@
 use crate::web::browser::lazy::lazy;
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::reader::cues::Place;
-use quorarium_core::live::style_sheets;
+use quorarium_core::assets::live::style_sheets;
 use quorarium_core::picture::layouts::description::Description;
 use quorarium_core::picture::marks::emphasis::Emphasis;
 use quorarium_core::scenario::drawing::PictureKind;

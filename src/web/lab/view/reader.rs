@@ -12,9 +12,9 @@ use crate::web::lab::state::reader::cues::{Place, Words, position, subject, unbr
 use crate::web::lab::state::reader::moves::{self, Command};
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::map_links::to_lesson;
+use quorarium_core::assets::live::style_sheets;
 use quorarium_core::lesson::course::Entry;
 use quorarium_core::lesson::map;
-use quorarium_core::live::style_sheets;
 use quorarium_core::picture::layouts::plain::mentions;
 use quorarium_core::scenario::subject::Subject;
 use quorarium_core::scene::plain_contents::NodeMark;

@@ -10,7 +10,7 @@ use crate::web::browser::lazy::lazy;
 use crate::web::lab::state::LabState;
 use crate::web::widgets::memo::memo;
 use crate::web::widgets::svg::Picture;
-use quorarium_core::live::style_sheets;
+use quorarium_core::assets::live::style_sheets;
 use quorarium_core::picture::layouts::space_time as diagram;
 use quorarium_core::picture::layouts::space_time::Arrangement;
 use quorarium_core::picture::layouts::timeline::{self, Timeline, stops};

@@ -1,7 +1,7 @@
 //! Downloads a CodeMirror bundle and creates an editor from it. The other side of this interface is in `bundles/codemirror`.
 
 use js_sys::{Object, Reflect};
-use quorarium_core::bundle;
+use quorarium_core::assets::bundle;
 use quorarium_engine::translation::tr;
 use serde::Serialize;
 use wasm_bindgen::prelude::*;

@@ -2,7 +2,7 @@
 //! other side of this interface is `bundles/quickjs/interpreter.js`.
 
 use super::{HARNESS, MEMORY_BYTES_MAX, MILLISECONDS_MAX, Stop, Stopped, line_in};
-use crate::bundle;
+use crate::assets::bundle;
 use crate::custom::code::TRACED;
 use js_sys::Promise;
 use js_sys::futures::JsFuture;

@@ -3,7 +3,7 @@
 pub mod dots;
 mod plan;
 
-use crate::live::style_sheets;
+use crate::assets::live::style_sheets;
 use crate::picture::parts::font::Font;
 use crate::picture::parts::node::shortened;
 use crate::picture::parts::pen::PixelPen;

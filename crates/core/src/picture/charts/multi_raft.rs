@@ -7,7 +7,7 @@ pub mod range;
 pub mod still;
 pub mod timeline;
 
-use crate::live::style_sheets;
+use crate::assets::live::style_sheets;
 use crate::session::running::multi_raft::MultiRaftSession;
 use quorarium_engine::multi_raft::descriptor::RangeId;
 use quorarium_engine::multi_raft::history::{

@@ -24,7 +24,7 @@ use lanes::Lanes;
 use quorarium_engine::translation::tr;
 
 /// The styles that the diagram needs besides those of every picture.
-pub const STYLE: &str = crate::live::style_sheets!("space-time-pictures.css");
+pub const STYLE: &str = crate::assets::live::style_sheets!("space-time-pictures.css");
 
 /// The width from which the tally stands beside the lines and the roles are named, in pixels.
 const WIDE: u32 = 900;

@@ -1,7 +1,7 @@
 //! The style sheets of stills and of static pages. They consist of files that the page uses too.
 
 use super::css::{DARK_QUERY, compact};
-use crate::live::{current_styles, style_sheets};
+use crate::assets::live::{current_styles, style_sheets};
 
 /// The colors of a still.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! Lays a still out from top to bottom: a headline, a line of context, and then paragraphs and pictures.
 
 use super::still;
-use crate::live::current_styles;
+use crate::assets::live::current_styles;
 use crate::picture::markup::svg;
 use crate::picture::parts::font::Font;
 use crate::picture::parts::pen::PixelPen;

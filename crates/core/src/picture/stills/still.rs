@@ -1,7 +1,7 @@
 //! A still: one step with its description, as a standalone picture or as plain text.
 
 use super::flow::{Flow, HEADLINE, SMALL, STRONG, TITLE};
-use crate::live::{current_styles, style_sheets};
+use crate::assets::live::{current_styles, style_sheets};
 use crate::picture::layouts::description::{Assembled, Description};
 use crate::picture::layouts::space_time as diagram;
 use crate::picture::layouts::space_time::Arrangement;

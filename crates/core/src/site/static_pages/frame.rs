@@ -1,8 +1,8 @@
 //! What all static pages share: their addresses, their head and header, and their style sheet.
 
 use super::File;
+use crate::assets::live::style_sheets;
 use crate::language::ENGLISH;
-use crate::live::style_sheets;
 use crate::picture::markup::stylesheet;
 use crate::text::escaped;
 use quorarium_engine::translation::tr;

@@ -2,8 +2,8 @@
 
 use super::frame::{Address, Page, sheet};
 use super::{File, preview};
+use crate::assets::live::style_sheets;
 use crate::language::ENGLISH;
-use crate::live::style_sheets;
 use crate::presets::{LECTURES, Preset};
 use crate::session::opening::open::open_scenario;
 use crate::story::handout::{self, Handout, Options};

@@ -11,8 +11,8 @@ mod navigation;
 
 use super::frame::{Address, Page};
 use super::{File, preview};
+use crate::assets::live::style_sheets;
 use crate::language::ENGLISH;
-use crate::live::style_sheets;
 use crate::picture::markup::stylesheet;
 use article::Article;
 use contents::{Entry, Group};

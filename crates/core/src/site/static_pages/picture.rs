@@ -2,9 +2,9 @@
 //! illegible.
 
 use super::File;
+use crate::assets::live::current_styles;
 use crate::lesson::Detail;
 use crate::lesson::player::{Pending, Player};
-use crate::live::current_styles;
 use crate::picture::charts::client_history;
 use crate::picture::charts::diagram::Diagram;
 use crate::picture::charts::multi_raft::{self, Moment};

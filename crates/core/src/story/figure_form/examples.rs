@@ -1,6 +1,6 @@
 //! The figures from which an author can start in the studio.
 
-use crate::live::current_text;
+use crate::assets::live::current_text;
 use quorarium_engine::translation::msg;
 
 /// A plain figure that makes one point at its last stop.

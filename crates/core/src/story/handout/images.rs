@@ -2,7 +2,7 @@
 
 use super::picture::{assemble, describe, has_history_below, history};
 use super::{Entry, Kind, entries};
-use crate::live::{current_styles, style_sheets};
+use crate::assets::live::{current_styles, style_sheets};
 use crate::picture::layouts::description::Assembled;
 use crate::picture::layouts::plain;
 use crate::picture::layouts::space_time::{self, Arrangement};

@@ -1,6 +1,6 @@
 //! The built-in comparisons.
 
-use crate::live::current_text;
+use crate::assets::live::current_text;
 
 /// A built-in comparison that a link can open by name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

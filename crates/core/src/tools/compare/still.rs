@@ -2,8 +2,8 @@
 
 use super::report::{milliseconds, status};
 use super::{Comparison, Run, picture, timeline};
+use crate::assets::live::style_sheets;
 use crate::explain::sources::source_name;
-use crate::live::style_sheets;
 use crate::picture::Frame;
 use crate::picture::parts::layout::Beside;
 use crate::picture::parts::viewpoint::StageParams;

@@ -2,7 +2,7 @@
 
 use super::plan::Plan;
 use super::search::SearchPlan;
-use crate::live::current_text;
+use crate::assets::live::current_text;
 use crate::scenario::word::unknown;
 use serde::Deserialize;
 

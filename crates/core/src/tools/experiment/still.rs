@@ -2,7 +2,7 @@
 
 use super::measurement::Results;
 use super::{Experiment, figure};
-use crate::live::style_sheets;
+use crate::assets::live::style_sheets;
 use crate::picture::Frame;
 use crate::picture::stills::flow::{Flow, MARGIN, MUTED, SMALL};
 use quorarium_engine::translation::{lookup, tr};

@@ -1,6 +1,6 @@
 //! Counterexamples that random runs take too long to find, or find only in a longer form.
 
-use crate::live::current_text;
+use crate::assets::live::current_text;
 
 /// The protocol, the rule that is off, and the scenario of each file in `content/find/`.
 static STORED: &[(&str, &str, &str)] =

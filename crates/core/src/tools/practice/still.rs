@@ -2,7 +2,7 @@
 
 use super::drawing::{describe, draw};
 use super::problem::{Message, Part, Problem};
-use crate::live::style_sheets;
+use crate::assets::live::style_sheets;
 use crate::picture::stills::flow::{BODY, Flow, STRONG};
 
 const STYLE: &str = style_sheets!("practice-pictures.css");

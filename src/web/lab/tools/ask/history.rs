@@ -11,7 +11,7 @@ use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::measured::Measured;
 use crate::web::widgets::svg::image;
 use crate::web::{dom_events, icons};
-use quorarium_core::live::style_sheets;
+use quorarium_core::assets::live::style_sheets;
 use quorarium_core::scenario::diagnostic::Diagnostic;
 use quorarium_core::tools::can_this_happen::history::{Answer, EXAMPLE, NamedCall, check};
 use quorarium_engine::protocol::headline::capitalised;

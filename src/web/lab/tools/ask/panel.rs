@@ -11,7 +11,7 @@ use crate::web::lab::tools::frame::SidePanel;
 use crate::web::player::Handle;
 use crate::web::widgets::buttons::{button, close_button};
 use crate::web::widgets::editor::ConditionEditor;
-use quorarium_core::live::style_sheets;
+use quorarium_core::assets::live::style_sheets;
 use quorarium_core::tools::can_this_happen::start::Start;
 use quorarium_core::tools::find_bug::inquiry::Task;
 use quorarium_core::tools::find_bug::reach::bounds::{Kind, MOST, assumptions, kinds};

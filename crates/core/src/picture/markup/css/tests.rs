@@ -1,7 +1,7 @@
 //! Tests of the cascade, and that the page's picture styles stay within what it supports.
 
 use super::*;
-use crate::live::style_sheets;
+use crate::assets::live::style_sheets;
 use crate::picture::charts::multi_raft;
 use crate::picture::markup::stylesheet::{Theme, stylesheet};
 use crate::picture::stills::still;
