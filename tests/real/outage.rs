@@ -3,8 +3,8 @@
 use crate::etcd_cluster::Cluster;
 use crate::etcd_member::etcdctl;
 use crate::zookeeper_server::Server;
-use quorarium_core::console::{LineKind, Terminal};
 use quorarium_core::scenario::parse::parse_statement;
+use quorarium_core::services::console::{LineKind, Terminal};
 use quorarium_core::session::reporting::runner::end_of_scenario;
 
 /// The error that our console prints for a command, after A and B have crashed.

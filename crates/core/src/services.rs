@@ -4,6 +4,7 @@
 //! and the page hold it as they hold any other. They are not in the engine's package, which is built for speed: most of a
 //! service is seldom run, and all of it is downloaded.
 
+pub mod console;
 pub mod contract;
 pub(crate) mod copies;
 pub(crate) mod dialect;

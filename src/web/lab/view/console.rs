@@ -9,7 +9,7 @@ use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::memo::{Memo, memo};
 use crate::web::{browser, dom_events, icons};
 use quorarium_core::assets::live::style_sheets;
-use quorarium_core::console::{Line, LineKind, Rejection, Terminal};
+use quorarium_core::services::console::{Line, LineKind, Rejection, Terminal};
 use quorarium_core::services::contract::Service;
 use quorarium_core::services::etcd::Etcd;
 use quorarium_engine::translation::tr;

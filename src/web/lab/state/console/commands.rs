@@ -4,7 +4,7 @@ use super::{Aside, Typed};
 use crate::web::action::UiAction;
 use crate::web::action::commands::commands;
 use crate::web::lab::state::LabState;
-use quorarium_core::console::{Line, LineKind, Plan, Rejection, Terminal};
+use quorarium_core::services::console::{Line, LineKind, Plan, Rejection, Terminal};
 use quorarium_core::services::shell::without_prompt;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::time::Micros;

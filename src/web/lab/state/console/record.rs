@@ -2,7 +2,7 @@
 //! not part of the run.
 
 use super::{Aside, Console, Typed};
-use quorarium_core::console::LineKind;
+use quorarium_core::services::console::LineKind;
 use quorarium_core::site::link::Query;
 use quorarium_engine::protocol::cluster::NodeId;
 

@@ -9,7 +9,7 @@ mod values;
 use super::commands::{self, ConsoleCommand};
 use crate::web::action::UiAction;
 use crate::web::lab::state::LabState;
-use quorarium_core::console::LineKind;
+use quorarium_core::services::console::LineKind;
 use quorarium_core::session::opening::open::open_scenario;
 
 fn lab(scenario: &str) -> LabState {

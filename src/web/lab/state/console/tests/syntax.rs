@@ -1,7 +1,7 @@
 //! Tests of the syntax: what a line is translated into, its errors, and its completions.
 
 use crate::sweep;
-use quorarium_core::console::Terminal;
+use quorarium_core::services::console::Terminal;
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::open::open_scenario;
 

@@ -1,10 +1,10 @@
 //! The commands of etcdctl for operators: members, endpoints and backups.
 
 use super::{as_printed, client, error_text, server};
-use crate::console::{Call, Line, LineKind, Plan, Terminal, table};
 use crate::scenario::recovery::DiskStatement;
 use crate::scenario::statement::LEADER;
 use crate::scenario::word::{Word, unknown};
+use crate::services::console::{Call, Line, LineKind, Plan, Terminal, table};
 use crate::services::etcd::command::{Error, Outcome};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::command::Operation;

@@ -1,7 +1,9 @@
 //! kubectl's real syntax and output, for the console.
 
-use crate::console::etcdctl::{self, newest};
-use crate::console::{Call, Line, LineKind, Plan, Syntax, Terminal, Tool, not_simulated, table};
+use crate::services::console::etcdctl::{self, newest};
+use crate::services::console::{
+    Call, Line, LineKind, Plan, Syntax, Terminal, Tool, not_simulated, table,
+};
 use crate::services::etcd::Etcd;
 use crate::services::etcd::kubernetes::api::{Change, Status, Verb};
 use crate::services::etcd::kubernetes::kubectl::{Command, Output, Then};

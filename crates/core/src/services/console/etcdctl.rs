@@ -2,7 +2,7 @@
 
 mod cluster;
 
-use crate::console::{
+use crate::services::console::{
     Call, Line, LineKind, Plan, Syntax, Terminal, Tool, not_simulated, seconds, table,
 };
 use crate::services::etcd::Etcd;

@@ -1,6 +1,6 @@
 //! zkCli's syntax and output, for the console.
 
-use crate::console::{Call, Line, LineKind, Plan, Syntax, Terminal, Tool, not_simulated};
+use crate::services::console::{Call, Line, LineKind, Plan, Syntax, Terminal, Tool, not_simulated};
 use crate::services::transcript::Transcript;
 use crate::services::words::LITERAL;
 use crate::services::zookeeper::ZooKeeper;
