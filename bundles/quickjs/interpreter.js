@@ -1,5 +1,5 @@
 // Runs the harness in QuickJS's wasm build and enforces the limits. The other side of this interface is
-// `crates/core/src/custom/quickjs/page.rs`. QuickJS gets no function of the host, so a node's code cannot reach the page.
+// `crates/core/src/catalog/own_node/quickjs/page.rs`. QuickJS gets no function of the host, so a node's code cannot reach the page.
 import { SHOULD_INTERRUPT, evaluateFunction } from "./context.js";
 import { metered } from "./metering.js";
 

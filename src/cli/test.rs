@@ -10,7 +10,7 @@ use super::Failure;
 use super::input::{Input, Limits};
 use super::output::{is_closed, progress, protect, save, say, warn};
 use process::Process;
-use quorarium_core::custom::{NodeCode, quickjs};
+use quorarium_core::catalog::own_node::{NodeCode, quickjs};
 use quorarium_core::session::opening::recording::record;
 use quorarium_core::tools::exercise::failed::Failed;
 use quorarium_core::tools::exercise::plan::Plan;

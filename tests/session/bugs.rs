@@ -2,7 +2,7 @@
 
 use crate::session::suites::without_search;
 use crate::support::sweep;
-use quorarium_core::custom::NodeCode;
+use quorarium_core::catalog::own_node::NodeCode;
 use quorarium_core::lesson::collection::{Collection, File, assemble};
 use quorarium_core::lesson::exercise::Exercise;
 use quorarium_core::tools::exercise::catalog::FILES;

@@ -4,7 +4,7 @@
 
 use crate::session::bugs::{LIVENESS, bugs, built_in};
 use crate::support::sweep;
-use quorarium_core::custom::NodeCode;
+use quorarium_core::catalog::own_node::NodeCode;
 use quorarium_core::lesson::check::check;
 use quorarium_core::tools::exercise::plan::Plan;
 use quorarium_core::tools::exercise::report::Report;

@@ -2,7 +2,7 @@
 
 use crate::session::suites::without_search;
 use crate::support::sweep;
-use quorarium_core::custom::{NodeCode, RUNS_WITHOUT_ERROR};
+use quorarium_core::catalog::own_node::{NodeCode, RUNS_WITHOUT_ERROR};
 use quorarium_core::tools::exercise::failed::Failed;
 use quorarium_core::tools::exercise::plan::Plan;
 use quorarium_core::tools::exercise::report::Report;

@@ -6,7 +6,7 @@ export default [
   js.configs.recommended,
   { files: ["crates/xtask/**/*.js", "src/cli/**/*.js", "tests/browser/*.js"], languageOptions: { sourceType: "script", globals: globals.browser } },
   { files: ["bundles/**/*.js", "src/web/**/*.js"], languageOptions: { globals: globals.browser } },
-  { files: ["crates/core/src/custom/quickjs/*.js"], languageOptions: { sourceType: "script" } },
+  { files: ["crates/core/src/catalog/own_node/quickjs/*.js"], languageOptions: { sourceType: "script" } },
   // A node's code is a script without any browser globals. The simulator reads its declarations and calls its handlers.
   {
     files: ["content/exercises/**/*.js", "tests/data/custom/**/*.js"],

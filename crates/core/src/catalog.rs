@@ -2,6 +2,7 @@
 
 pub mod about;
 pub mod custom;
+pub mod own_node;
 pub mod words;
 
 use custom::is_custom;

@@ -6,7 +6,6 @@
 
 pub mod assets;
 pub mod catalog;
-pub mod custom;
 pub mod explain;
 pub mod language;
 pub mod lesson;

@@ -523,7 +523,7 @@ pub(crate) fn scene_with(
         network_manual: world.network_manual(),
         timers_manual: world.timers_manual(),
         code: world.has_code().then_some(match profile.name {
-            crate::custom::ANY => CodeKind::AnyProtocol,
+            crate::catalog::own_node::ANY => CodeKind::AnyProtocol,
             _ => CodeKind::Raft,
         }),
         is_fenced: world.cluster().has_programs()

@@ -48,7 +48,7 @@ const NODE_FOLDERS: [&str; 2] = ["content/exercises", "tests/data/custom"];
 const NODE_TYPES: &str = "content/exercises/node.d.ts";
 
 /// The scripts that run inside QuickJS. They share one scope and see no browser, so they have their own `tsconfig.json`.
-const HARNESS: &str = "crates/core/src/custom/quickjs";
+const HARNESS: &str = "crates/core/src/catalog/own_node/quickjs";
 
 /// Puts the project together as somebody would who has installed the package, compiles it and runs it. The package
 /// has the given `program`, or else a release build.

@@ -3,7 +3,7 @@
 
 use crate::cli::Failure;
 use crate::cli::output::{progress, say};
-use quorarium_core::custom::NodeCode;
+use quorarium_core::catalog::own_node::NodeCode;
 use quorarium_core::lesson::check::exercises::outcome;
 use quorarium_core::lesson::exercise::Exercise;
 use quorarium_core::tools::exercise::plan::Plan;

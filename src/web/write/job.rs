@@ -4,7 +4,7 @@ use crate::web::browser::lazy::{lazy, load_protocol};
 use crate::web::browser::worker::{Job, run_slices};
 use quorarium_core::catalog::custom::include_runtime;
 use quorarium_core::catalog::find_protocol;
-use quorarium_core::custom::{NodeCode, quickjs};
+use quorarium_core::catalog::own_node::{NodeCode, quickjs};
 use quorarium_core::site::chunks::include_parser;
 use quorarium_core::tools::exercise::plan::Plan;
 use quorarium_core::tools::exercise::report::Report;

@@ -9,7 +9,7 @@ use crate::web::lab::state::LabState;
 use crate::web::widgets::buttons::button;
 use crate::web::widgets::editor::MarkKind;
 use crate::web::widgets::memo::{Memo, memo_keyed};
-use quorarium_core::custom::Ran;
+use quorarium_core::catalog::own_node::Ran;
 use quorarium_core::site::link::quotable;
 use quorarium_engine::sim::trace::TraceLine;
 use quorarium_engine::translation::tr;

@@ -1,6 +1,6 @@
 //! Finds the lines of the learner's code that explain a step or a message.
 
-use quorarium_core::custom::Ran;
+use quorarium_core::catalog::own_node::Ran;
 use quorarium_core::session::Session;
 use quorarium_engine::translation::tr;
 

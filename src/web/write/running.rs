@@ -6,7 +6,7 @@ use super::lines;
 use crate::web::action::UiAction;
 use crate::web::lab::state::LabState;
 use crate::web::widgets::editor::{Annotated, GoTo, Mark, MarkKind, Problem};
-use quorarium_core::custom::{NodeCode, Ran, fault_of};
+use quorarium_core::catalog::own_node::{NodeCode, Ran, fault_of};
 use quorarium_core::picture::parts::target::Target;
 use quorarium_core::tools::exercise::failed::Failed;
 use quorarium_core::tools::exercise::script::{self, Ending};

@@ -7,7 +7,7 @@ use super::results::{Results, remember};
 use crate::web::browser::files;
 use crate::web::browser::worker::{News, Supervised};
 use crate::web::lab::state::LabState;
-use quorarium_core::custom::NodeCode;
+use quorarium_core::catalog::own_node::NodeCode;
 use quorarium_core::lesson::exercise::solution_file;
 use quorarium_core::tools::exercise::failed::Failed;
 use quorarium_core::tools::exercise::report::{Layer, Verdict};

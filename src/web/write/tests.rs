@@ -5,7 +5,7 @@ use super::draft::{Draft, Record, Unsaved, inherited, last_opened, remember_open
 use super::lines;
 use super::results::Results;
 use crate::web::storage::{Memory, Storage};
-use quorarium_core::custom::NodeCode;
+use quorarium_core::catalog::own_node::NodeCode;
 use quorarium_core::site::link::Query;
 use quorarium_core::tools::exercise::plan::Plan;
 use quorarium_core::tools::exercise::report::Verdict;

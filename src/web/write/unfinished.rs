@@ -4,7 +4,7 @@ use super::address::Shared;
 use super::desk::Desk;
 use crate::web::lab::state::LabState;
 use crate::web::widgets::editor::Annotated;
-use quorarium_core::custom::NodeCode;
+use quorarium_core::catalog::own_node::NodeCode;
 use quorarium_core::scenario::section;
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_core::session::opening::trust;

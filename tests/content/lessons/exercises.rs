@@ -2,7 +2,7 @@
 
 use super::{COURSE, listed, source};
 use crate::support::program::{folder, quorarium, written};
-use quorarium_core::custom::NodeCode;
+use quorarium_core::catalog::own_node::NodeCode;
 use quorarium_core::lesson::check::exercises::Tested;
 use quorarium_core::lesson::check::{check, check_with};
 use quorarium_core::lesson::collection::{Collection, File, assemble};

@@ -1,6 +1,6 @@
 //! What the simulator does with the answers of a learner's code: faults, invariants, and the description of a step.
 
-use quorarium_core::custom::{NodeCode, RUNS_WITHOUT_ERROR, Ran};
+use quorarium_core::catalog::own_node::{NodeCode, RUNS_WITHOUT_ERROR, Ran};
 use quorarium_core::tools::exercise::failed::Failed;
 use quorarium_core::tools::exercise::script::{Ending, play};
 

@@ -1,6 +1,6 @@
 //! The harness and the limits around a learner's JavaScript. The tables in `tests/data/custom/` hold code with its expected fault.
 
-use quorarium_core::custom::quickjs::compile;
+use quorarium_core::catalog::own_node::quickjs::compile;
 use quorarium_engine::protocol::code::Fault;
 use serde_json::{Value, json};
 

@@ -3,7 +3,7 @@
 use quorarium::web::action::UiAction;
 use quorarium::web::lab::state::sharing::ScenarioText;
 use quorarium::web::lab::state::{LabState, open_session};
-use quorarium_core::custom::{NodeCode, quickjs, skeleton};
+use quorarium_core::catalog::own_node::{NodeCode, quickjs, skeleton};
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_core::session::opening::recording::record;
 use quorarium_core::session::reporting::runner::run_scenario;

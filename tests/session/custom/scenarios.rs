@@ -3,8 +3,8 @@
 use crate::support::scenarios::open;
 use quorarium::web::lab::state::sharing::{LabTask, ScenarioText};
 use quorarium::web::lab::state::{LabState, open_session};
+use quorarium_core::catalog::own_node::NodeCode;
 use quorarium_core::catalog::{entries, find_protocol};
-use quorarium_core::custom::NodeCode;
 use quorarium_core::scenario::parse::{parse, parse_statement};
 use quorarium_core::session::Session;
 use quorarium_core::session::reporting::runner::run_scenario;
@@ -168,7 +168,7 @@ fn seeking_and_branching_give_the_states_that_playing_gives() {
 #[test]
 fn the_protocols_are_found_by_name_but_not_listed() {
     for name in ["custom-raft", "custom"] {
-        let profile = quorarium_core::custom::undeclared(name).unwrap().profile();
+        let profile = quorarium_core::catalog::own_node::undeclared(name).unwrap().profile();
         assert_eq!(find_protocol(name).unwrap().title, profile.title);
         assert!(entries().all(|entry| entry.name != name));
     }

@@ -1,7 +1,7 @@
 //! The random search in a learner's code: it finds bugs, leaves correct code alone, and reports runs that replay.
 
 use crate::session::bugs::{LIVENESS, bugs};
-use quorarium_core::custom::{self, NodeCode};
+use quorarium_core::catalog::own_node::{self, NodeCode};
 use quorarium_core::scenario::diagnostic::ErrorKind;
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::session::Session;
@@ -41,7 +41,7 @@ fn edited(source: &str, old: &str, new: &str) -> String {
 
 fn plan(faults: &[FaultKind], events: u64) -> SearchPlan {
     SearchPlan {
-        protocol: custom::RAFT.to_string(),
+        protocol: own_node::RAFT.to_string(),
         sizes: vec![3, 5],
         faults: faults.to_vec(),
         requests: true,
@@ -51,7 +51,7 @@ fn plan(faults: &[FaultKind], events: u64) -> SearchPlan {
 }
 
 fn without_roles(faults: &[FaultKind]) -> SearchPlan {
-    SearchPlan { protocol: custom::ANY.to_string(), ..plan(faults, 600) }
+    SearchPlan { protocol: own_node::ANY.to_string(), ..plan(faults, 600) }
 }
 
 fn finished(plan: &SearchPlan, source: &str, seed: u32) -> Search {
@@ -130,7 +130,7 @@ fn a_stale_read_is_not_linearizable() {
 fn an_exception_comes_with_its_line() {
     let source = edited(PRIMARY_BACKUP, "node.apply(message.command);", "message.entry.command;");
     let failed = failure(&without_roles(&[]), &source, 1);
-    assert_eq!((&*failed.property, failed.line), (custom::RUNS_WITHOUT_ERROR, Some(6)));
+    assert_eq!((&*failed.property, failed.line), (own_node::RUNS_WITHOUT_ERROR, Some(6)));
     assert_eq!(failed.steps, 2);
     let source = edited(PRIMARY_BACKUP, "node.state = {};", "node.state = missing;");
     assert_eq!(failure(&without_roles(&[]), &source, 1).steps, 0);

@@ -1,6 +1,6 @@
 //! Viewstamped Replication, the example of a protocol other than Raft: how it is tested, described and drawn.
 
-use quorarium_core::custom::NodeCode;
+use quorarium_core::catalog::own_node::NodeCode;
 use quorarium_core::picture::stills::still::text;
 use quorarium_core::session::Session;
 use quorarium_core::tools::exercise::report::Report;

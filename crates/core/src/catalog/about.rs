@@ -4,7 +4,7 @@
 //! reads.
 
 use super::SERVICE_ABOUTS;
-use crate::custom;
+use crate::catalog::own_node;
 use quorarium_engine::protocol::about::{About, OptionTopic, RuleRow, Words, about_column};
 use quorarium_engine::protocols::ABOUTS;
 use quorarium_engine::{multi_raft, sim};
@@ -12,8 +12,8 @@ use quorarium_engine::{multi_raft, sim};
 /// The descriptions that belong to no entry of the catalog.
 const OTHERS: &[(&str, About)] = &[
     ("multi-raft", multi_raft::about::ABOUT),
-    (custom::ANY, custom::about::ABOUT),
-    (custom::RAFT, custom::about::ABOUT_RAFT),
+    (own_node::ANY, own_node::about::ABOUT),
+    (own_node::RAFT, own_node::about::ABOUT_RAFT),
     ("the simulator", sim::about::ABOUT),
 ];
 

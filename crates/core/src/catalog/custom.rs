@@ -1,10 +1,10 @@
 //! The two protocols whose nodes run a learner's own code. They are found by name, but no list offers them.
 //!
-//! The page downloads [`crate::custom`] only for a scenario that needs it, so the rest of the program must reach it through
+//! The page downloads [`crate::catalog::own_node`] only for a scenario that needs it, so the rest of the program must reach it through
 //! [`runtime`]. The interpreter is a further download, which a recording does not need.
 
-use crate::custom::recording::{Replayer, Unanswered};
-use crate::custom::{self, NodeCode, quickjs, skeleton};
+use crate::catalog::own_node::recording::{Replayer, Unanswered};
+use crate::catalog::own_node::{self, NodeCode, quickjs, skeleton};
 use quorarium_engine::protocol::code::{Fault, SharedCode};
 use quorarium_engine::protocol::erased::AnyProtocol;
 use quorarium_engine::protocols::{Fetched, Missing, ProtocolEntry};
@@ -13,14 +13,14 @@ use std::rc::Rc;
 use std::sync::OnceLock;
 
 pub(super) static ENTRIES: [ProtocolEntry; 2] = [
-    ProtocolEntry::custom(custom::RAFT, "Your Raft", "Raft, running your own code.", || {
-        Box::pin(fetch(custom::RAFT))
+    ProtocolEntry::custom(own_node::RAFT, "Your Raft", "Raft, running your own code.", || {
+        Box::pin(fetch(own_node::RAFT))
     }),
     ProtocolEntry::custom(
-        custom::ANY,
+        own_node::ANY,
         "Your node",
         "Any replicated log, running your own code.",
-        || Box::pin(fetch(custom::ANY)),
+        || Box::pin(fetch(own_node::ANY)),
     ),
 ];
 
@@ -30,7 +30,7 @@ pub static INTERPRETER: ProtocolEntry =
     ProtocolEntry::custom("interpreter", "the JavaScript interpreter", "", || {
         Box::pin(async {
             (fetch_runtime().await?.load_interpreter)().await?;
-            fetch(custom::ANY).await
+            fetch(own_node::ANY).await
         })
     });
 
@@ -40,7 +40,7 @@ pub static RECORDINGS: ProtocolEntry =
     ProtocolEntry::custom("recordings", "the player of recordings", "", || {
         Box::pin(async {
             fetch_all().await?;
-            fetch(custom::ANY).await
+            fetch(own_node::ANY).await
         })
     });
 
@@ -70,7 +70,7 @@ static RUNTIME: Runtime = Runtime {
         code => compiled(&code?, name),
     },
     skeleton: skeleton::SOURCE,
-    undeclared: custom::undeclared,
+    undeclared: own_node::undeclared,
     load_interpreter: || {
         Box::pin(async {
             // A build without the interpreter explains that when the code is compiled.
@@ -142,5 +142,5 @@ pub(crate) fn compiled(code: &NodeCode, name: &str) -> Result<Compiled, Fault> {
 
 /// True if the nodes of the protocol with this name run a learner's own code.
 pub fn is_custom(name: &str) -> bool {
-    name == custom::RAFT || name == custom::ANY
+    name == own_node::RAFT || name == own_node::ANY
 }

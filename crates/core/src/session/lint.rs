@@ -19,6 +19,7 @@ mod values;
 use super::Session;
 use super::running::multi_raft::MultiRaftSession;
 use super::running::rejections::Requests;
+use crate::catalog::{self, own_node};
 use crate::scenario::condition::{Condition, Expr};
 use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
 use crate::scenario::evaluate::{Facts, has_variable};
@@ -27,7 +28,6 @@ use crate::scenario::phrase::{CheckVerb, MULTI_RAFT};
 use crate::scenario::statement::{Scenario, Statement};
 use crate::scenario::{pasted, section, unquoted};
 use crate::services::dialect::Dialect;
-use crate::{catalog, custom};
 use dormant::Dormant;
 use inputs::Inputs;
 use overlaps::Overlaps;
@@ -127,7 +127,7 @@ impl<'a> Linter<'a> {
     }
 
     fn has_code(&self) -> bool {
-        [custom::RAFT, custom::ANY].contains(&self.system)
+        [own_node::RAFT, own_node::ANY].contains(&self.system)
     }
 
     fn is_multi_raft(&self) -> bool {

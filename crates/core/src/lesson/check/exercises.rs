@@ -1,7 +1,7 @@
 //! Proves that the starter of an exercise fails its tests, and that the solution passes them. All code runs in QuickJS.
 
 use super::super::compile::exercise::{CodeOrigin, ExerciseLines, Fence};
-use crate::custom::NodeCode;
+use crate::catalog::own_node::NodeCode;
 use crate::lesson::exercise::Exercise;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::tools::exercise::failed::Failed;

@@ -1,7 +1,7 @@
 //! What a variable can hold, and what is left of it after an index or a field.
 
 use super::Linter;
-use crate::custom;
+use crate::catalog::own_node;
 use crate::scenario::condition::{Path, PathSegment};
 use crate::scenario::evaluate::{Quantifier, has_variable};
 use crate::scenario::section::SectionKind;
@@ -308,7 +308,7 @@ impl Linter<'_> {
         let is_built_in = is_global
             || matches!(owner, Owner::Field(_))
             || matches!(name, "up" | "disk" | "state" | "timer")
-            || (self.system == custom::RAFT && matches!(name, "role" | "votedFor" | "log"));
+            || (self.system == own_node::RAFT && matches!(name, "role" | "votedFor" | "log"));
         match name {
             _ if self.has_code() && !is_built_in => Shape::Own,
             "state" => map(Key::Written, Shape::Value),

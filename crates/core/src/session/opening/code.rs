@@ -4,7 +4,7 @@ use super::recording::Replay;
 use super::setup::{cluster_line, entry};
 use super::trust;
 use crate::catalog::custom::{compiled, is_custom, replay, runtime};
-use crate::custom::NodeCode;
+use crate::catalog::own_node::NodeCode;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::phrase::ColumnSpec;
 use crate::scenario::section::{self, Section, SectionKind};

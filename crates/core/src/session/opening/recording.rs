@@ -4,8 +4,8 @@
 //! is therefore tried on a copy of the world first, and rejected if the recording does not cover it.
 
 use super::setup::after_setup;
-use crate::custom::NodeCode;
-use crate::custom::recording::{Recorder, Unanswered};
+use crate::catalog::own_node::NodeCode;
+use crate::catalog::own_node::recording::{Recorder, Unanswered};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse;
 use crate::scenario::section;

@@ -5,8 +5,7 @@ mod members;
 use super::given::{self, GivenLine};
 pub use super::given::{give, meant_variables};
 use super::{code, naming};
-use crate::catalog::{SERVICES, entries, find_protocol, words};
-use crate::custom;
+use crate::catalog::{SERVICES, entries, find_protocol, own_node, words};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse_line;
 use crate::scenario::phrase::{self, GivenValue};
@@ -171,7 +170,7 @@ pub(crate) fn entry(
             entries().map(|entry| entry.name).chain([phrase::MULTI_RAFT]).collect();
         // The protocols for a learner's own code are not offered, unless the scenario has such code.
         let names =
-            if scenario.section.is_some() { vec![custom::RAFT, custom::ANY] } else { names };
+            if scenario.section.is_some() { vec![own_node::RAFT, own_node::ANY] } else { names };
         return Err(name.error(unknown("protocol", &name.text, &names)).on_line(line));
     };
     match set_up(scenario).filter_map(|(line, it)| Some((line, it.machine()?))).last() {

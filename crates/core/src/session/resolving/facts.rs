@@ -4,7 +4,7 @@ use super::divergence::{self, DIVERGED};
 use super::excerpt::Excerpts;
 use super::resolve::client_of;
 use super::typed_words::Dictionary;
-use crate::custom;
+use crate::catalog::own_node;
 use crate::scenario::condition::Condition;
 use crate::scenario::evaluate::{Facts, Wanted};
 use crate::scenario::vocabulary::{HEARD, NEXT_LEADER, ROLE_ALIASES, TIMER};
@@ -264,7 +264,7 @@ impl<T: Observed> Facts for T {
             || protocol.invariants().iter().map(|it| it.name).chain(durability).collect();
         Some(match name {
             // Such code names its own roles.
-            "role" if protocol.profile().name == custom::ANY => return None,
+            "role" if protocol.profile().name == own_node::ANY => return None,
             "leader" if self.world().has_code() => Domain::Node,
             NEXT_LEADER => return self.domain("leader"),
             "role" => {

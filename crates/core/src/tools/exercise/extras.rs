@@ -1,6 +1,6 @@
 //! Lets a Raft whose requests have fields of its own, such as a sequence number, take the tests that write requests themselves.
 
-use crate::custom::{ExtraField, Holder, NodeCode, extra_fields};
+use crate::catalog::own_node::{ExtraField, Holder, NodeCode, extra_fields};
 use crate::scenario::parse::{first_word, parse, parse_statement};
 use crate::scenario::statement::Statement;
 use crate::session::Session;

@@ -4,7 +4,7 @@ use super::extras::Extras;
 use super::failed::Failed;
 use super::slices::finish;
 use super::wait::{TimedOut, step, wait};
-use crate::custom::{NodeCode, RAFT, RUNS_WITHOUT_ERROR, fault_of};
+use crate::catalog::own_node::{NodeCode, RAFT, RUNS_WITHOUT_ERROR, fault_of};
 use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
 use crate::scenario::parse::{first_word, parse};
 use crate::scenario::statement::Statement;

@@ -17,7 +17,7 @@ mod untimed;
 
 use super::failed::Failed;
 use crate::catalog::find_protocol;
-use crate::custom::{self, NodeCode};
+use crate::catalog::own_node::{self, NodeCode};
 use crate::random::Random;
 use disks::Disks;
 use healing::{Demand, Healing};
@@ -88,7 +88,7 @@ impl SearchPlan {
     }
 
     fn has_different_logs(&self) -> bool {
-        self.allows(FaultKind::DifferentLogs) && self.protocol == custom::RAFT
+        self.allows(FaultKind::DifferentLogs) && self.protocol == own_node::RAFT
     }
 
     /// Downloads the built-in Raft, if the search needs it and the page has not loaded it yet.

@@ -7,7 +7,7 @@ use super::script::{self, Ending};
 use super::search::{LIVENESS, Search, SearchPlan};
 use super::slices::{finish, resume};
 use super::unsupported::broken_rule;
-use crate::custom::{NodeCode, RAFT};
+use crate::catalog::own_node::{NodeCode, RAFT};
 use quorarium_engine::protocol::code::Fault;
 use std::pin::Pin;
 

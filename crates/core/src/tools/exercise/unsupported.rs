@@ -1,7 +1,7 @@
 //! Recognizes the designs of Raft that the built-in tests do not allow, so that a failure can name the rule behind it.
 
 use super::script::{Ending, Played, play_in_slices};
-use crate::custom::NodeCode;
+use crate::catalog::own_node::NodeCode;
 
 macro_rules! scenarios {
     ($($name:literal),*) => {

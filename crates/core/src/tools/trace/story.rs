@@ -6,7 +6,7 @@ use super::observations::DIED;
 use super::rules::About;
 use super::telling::{plain, seconds, unquoted};
 use super::{At, Call, Claim, Entry, Kind, Report, Trace, What};
-use crate::custom::UNKNOWN_ROLE;
+use crate::catalog::own_node::UNKNOWN_ROLE;
 use crate::session::opening::recording::record;
 use quorarium_engine::protocol::code::{Code, Fault};
 use serde_json::{Value, json};

@@ -3,7 +3,7 @@
 use super::super::blocks::Reader;
 use super::{ExerciseText, Fence, Pieces};
 use crate::catalog::custom::is_custom;
-use crate::custom;
+use crate::catalog::own_node;
 use crate::scenario::parse::{parse, parse_line};
 use crate::scenario::statement::Scenario;
 use crate::scenario::word::unknown;
@@ -63,7 +63,7 @@ impl Reader<'_> {
         if let Some(name) = &read.protocol {
             plan.protocol.clone_from(name.get_ref());
             if !is_custom(name.get_ref()) {
-                let message = unknown("protocol", name.get_ref(), &[custom::RAFT, custom::ANY]);
+                let message = unknown("protocol", name.get_ref(), &[own_node::RAFT, own_node::ANY]);
                 self.complain(block.line_of(name), message);
             }
         }
@@ -115,7 +115,7 @@ impl Reader<'_> {
             self.complain(line + section.line, message);
         }
         if !matches!(scenario.protocols()[..], [name] if is_custom(name)) {
-            let (raft, any) = (custom::RAFT, custom::ANY);
+            let (raft, any) = (own_node::RAFT, own_node::ANY);
             let message =
                 format!("this scenario needs the line `cluster {raft} 3` or `cluster {any} 3`");
             self.complain(*line, message);
@@ -128,7 +128,7 @@ impl Reader<'_> {
 /// The tests of an exercise that names no suite. Its protocol is that of its first own test.
 fn without_suite(protocol: Option<&String>, searches: bool) -> Plan {
     let search = SearchPlan {
-        protocol: protocol.map_or(custom::ANY, String::as_str).to_string(),
+        protocol: protocol.map_or(own_node::ANY, String::as_str).to_string(),
         sizes: vec![3],
         faults: Vec::new(),
         requests: true,

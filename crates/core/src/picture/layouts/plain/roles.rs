@@ -6,7 +6,7 @@ use super::plan::{Arrangement, GAP, Labels, Plan};
 use super::polygon;
 use super::two_sides::has_values_below;
 use super::words::{Type, named};
-use crate::custom::UNKNOWN_ROLE;
+use crate::catalog::own_node::UNKNOWN_ROLE;
 use crate::picture::parts::attachment::Attachment;
 use crate::picture::parts::layout::{Bounds, tenths};
 use crate::picture::parts::node;

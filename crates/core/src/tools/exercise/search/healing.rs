@@ -6,7 +6,7 @@
 //! therefore passes on any correct code.
 
 use super::SearchPlan;
-use crate::custom;
+use crate::catalog::own_node;
 use quorarium_engine::protocol::cluster::{ClientId, NodeId};
 use quorarium_engine::protocol::command::Operation;
 use quorarium_engine::protocol::time::Micros;
@@ -46,7 +46,7 @@ pub enum Demand {
 impl Demand {
     /// The demand of a plan. Code without roles and without clients owes nothing.
     pub fn of(plan: &SearchPlan) -> Option<Demand> {
-        match (plan.requests, plan.protocol == custom::RAFT) {
+        match (plan.requests, plan.protocol == own_node::RAFT) {
             (true, _) if plan.has_different_logs() => Some(Demand::Replicas),
             (true, _) => Some(Demand::Answer),
             (false, true) => Some(Demand::Leader),
@@ -141,7 +141,8 @@ impl Healing {
 
     fn observe(&mut self, world: &World) {
         let timers = world.cluster().nodes().flat_map(|node| world.host(node).timers.iter());
-        let least = if world.protocol().profile().name == custom::ANY { WITH_TICKS } else { GRAIN };
+        let least =
+            if world.protocol().profile().name == own_node::ANY { WITH_TICKS } else { GRAIN };
         self.longest =
             timers.flatten().map(|timer| timer.length.max(least)).max().max(self.longest);
         let campaigns = |node| world.status(node).is_some_and(|status| status.role == "candidate");

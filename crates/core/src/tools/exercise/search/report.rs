@@ -3,7 +3,7 @@
 use super::SearchPlan;
 use super::healing::{Demand, Healing, prober};
 use super::run::Counterexample;
-use crate::custom;
+use crate::catalog::own_node;
 use crate::scenario::statement::Statement;
 use crate::session::exporting::swarm_export;
 use crate::tools::exercise::failed::Failed;
@@ -56,7 +56,7 @@ fn describe_lines(plan: &SearchPlan, found: &Counterexample, lines: &[Line]) -> 
         }
         (failure.theorem(), failure.observation(&world)?)
     };
-    let fault = custom::fault_of(&world).filter(|_| property == custom::RUNS_WITHOUT_ERROR);
+    let fault = own_node::fault_of(&world).filter(|_| property == own_node::RUNS_WITHOUT_ERROR);
     Some(Failed {
         property: property.to_string(),
         sentence,

@@ -1,7 +1,7 @@
 //! The setup of a run, as the lines of a scenario.
 
 use super::SearchPlan;
-use crate::custom::NodeCode;
+use crate::catalog::own_node::NodeCode;
 use crate::scenario::parse::parse;
 use crate::session::Session;
 use quorarium_engine::sim::world::Setup;

@@ -3,7 +3,7 @@
 
 use super::{HARNESS, MEMORY_BYTES_MAX, MILLISECONDS_MAX, Stop, Stopped, line_in};
 use crate::assets::bundle;
-use crate::custom::code::TRACED;
+use crate::catalog::own_node::code::TRACED;
 use js_sys::Promise;
 use js_sys::futures::JsFuture;
 use std::cell::OnceCell;

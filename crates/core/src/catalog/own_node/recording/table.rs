@@ -3,7 +3,7 @@
 //! A node's state is most of each question and answer, so it is kept only in the first answer that has it. Everywhere else, the
 //! field `state` holds the number of that answer. The text around it is kept byte for byte, because fingerprints depend on it.
 
-use crate::custom::json::quoted;
+use crate::catalog::own_node::json::quoted;
 use quorarium_engine::protocol::code::Fault;
 use serde::Deserialize;
 use serde_json::value::RawValue;

@@ -11,7 +11,7 @@
 //! The count and the numbers show whether lines have been lost. `table.rs` explains a `state` that is a number.
 
 use super::table::Table;
-use crate::custom::json::shortened;
+use crate::catalog::own_node::json::shortened;
 use crate::scenario::section::SectionKind;
 use quorarium_engine::protocol::code::Fault;
 use serde::Deserialize;
