@@ -114,7 +114,7 @@ pub mod scenario {
 
 /// The built-in scenarios.
 pub mod presets {
-    pub use quorarium_core::presets::{Preset, named};
+    pub use quorarium_core::scenario::presets::{Preset, named};
 }
 
 /// Draws a run.

@@ -3,7 +3,7 @@
 pub mod options;
 pub mod rules;
 
-use quorarium_core::presets::{self, Preset, TOPICS};
+use quorarium_core::scenario::presets::{self, Preset, TOPICS};
 
 /// An English heading, and the items below it.
 pub type Topic<T> = (&'static str, Vec<T>);

@@ -6,9 +6,10 @@ use quorarium_core::site::link::Link;
 use std::collections::BTreeSet;
 use std::fs;
 
+use quorarium_core::catalog;
 use quorarium_core::lesson::course;
+use quorarium_core::scenario::presets;
 use quorarium_core::tools::exercise::catalog::EXERCISE_LESSONS;
-use quorarium_core::{catalog, presets};
 use thirtyfour::prelude::*;
 
 use crate::coverage::sample;

@@ -6,7 +6,7 @@ use quorarium_core::picture::markup::svg;
 use quorarium_core::picture::parts::layout::Beside;
 use quorarium_core::picture::parts::viewpoint::{Seen, StageParams};
 use quorarium_core::picture::{Form, Frame, Shape};
-use quorarium_core::presets;
+use quorarium_core::scenario::presets;
 use quorarium_core::session::Session;
 use quorarium_core::session::reporting::runner::end_of_scenario;
 use thirtyfour::prelude::*;

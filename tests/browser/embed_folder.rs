@@ -66,7 +66,7 @@ fn the_folder_has_at_most_100_files_and_12_megabytes() {
 
 #[test]
 fn a_block_of_each_protocol_shows_its_controls_and_is_explained() {
-    let lectures = first_and(1, quorarium_core::presets::LECTURES);
+    let lectures = first_and(1, quorarium_core::scenario::presets::LECTURES);
     let body: String = lectures.iter().map(|it| block(it.text)).collect();
     on_page("lectures.html", &body, async |page| {
         for (index, lecture) in lectures.iter().enumerate() {

@@ -1,6 +1,6 @@
 //! etcd and Kubernetes in the page.
 
-use quorarium_core::presets;
+use quorarium_core::scenario::presets;
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_engine::protocol::value::Value;
 use thirtyfour::prelude::*;

@@ -1,6 +1,6 @@
 //! Adapting a lecture, reading it from the back of a hall, and taking its pictures and worksheets elsewhere.
 
-use quorarium_core::presets::LECTURE_CARDS;
+use quorarium_core::scenario::presets::LECTURE_CARDS;
 use std::fs;
 use thirtyfour::prelude::*;
 

@@ -3,7 +3,7 @@
 use quorarium_core::lesson::Block;
 use quorarium_core::lesson::course::is_core;
 use quorarium_core::lesson::prose::{Inline, plain};
-use quorarium_core::presets::{self, Preset};
+use quorarium_core::scenario::presets::{self, Preset};
 use thirtyfour::prelude::*;
 
 use crate::course::course;

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use serde_json::json;
 use thirtyfour::prelude::*;
 
-use quorarium_core::presets;
+use quorarium_core::scenario::presets;
 
 use crate::coverage::first_and;
 use crate::harness::Browser;

@@ -10,7 +10,7 @@ use base64::prelude::*;
 use quorarium::web::embed::snippets::{Content, Snippet, Tool};
 use quorarium::web::embed::spec::Spec;
 use quorarium_core::picture::stills::still;
-use quorarium_core::presets;
+use quorarium_core::scenario::presets;
 use quorarium_core::session::opening::open::open_scenario;
 use serde_json::json;
 use thirtyfour::prelude::*;

@@ -2,7 +2,7 @@
 
 use quorarium::web::embed::snippets::Tool;
 use quorarium_core::catalog::entries;
-use quorarium_core::presets;
+use quorarium_core::scenario::presets;
 use quorarium_core::session::reporting::runner::end_of_scenario;
 use quorarium_core::session::running::multi_raft;
 use quorarium_core::tools::compare::COMPARISONS;

@@ -4,7 +4,7 @@ use super::lessons::COURSE;
 use crate::support::generated;
 use crate::support::scenarios::open;
 use quorarium_core::picture::stills::still;
-use quorarium_core::presets::{self, LECTURES};
+use quorarium_core::scenario::presets::{self, LECTURES};
 use quorarium_core::site::static_pages;
 use quorarium_core::story::handout::{Handout, Options};
 use quorarium_engine::protocol::digest::Digest;

@@ -9,7 +9,7 @@ use quorarium_core::lesson::compile::{self, Source};
 use quorarium_core::lesson::course::Outline;
 use quorarium_core::lesson::progress::Progress;
 use quorarium_core::lesson::{Block, DecodeError, Detail, Lesson};
-use quorarium_core::presets;
+use quorarium_core::scenario::presets;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::process::Command;

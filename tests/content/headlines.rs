@@ -3,7 +3,7 @@
 use quorarium_core::catalog;
 use quorarium_core::lesson::compile;
 use quorarium_core::lesson::player::{Pending, Player};
-use quorarium_core::presets::{PRESETS, named};
+use quorarium_core::scenario::presets::{PRESETS, named};
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::open;
 use quorarium_core::tools::compare::{COMPARISONS, Comparison};

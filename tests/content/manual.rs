@@ -11,7 +11,7 @@ use crate::support::program::{folder, quorarium};
 use quorarium_core::catalog::find_protocol;
 use quorarium_core::lesson::course::lessons;
 use quorarium_core::lesson::path::LearningPath;
-use quorarium_core::presets;
+use quorarium_core::scenario::presets;
 use quorarium_core::site::link::ready::ReadyLab;
 use quorarium_core::site::link::route::Route;
 use quorarium_core::site::link::{Link, QUESTION_PARAMETERS, Source};

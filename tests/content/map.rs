@@ -3,7 +3,7 @@
 use quorarium_core::catalog;
 use quorarium_core::lesson::course::{CHALLENGES, FILES, lessons};
 use quorarium_core::lesson::map::{self, Taught};
-use quorarium_core::presets::{self, Preset};
+use quorarium_core::scenario::presets::{self, Preset};
 use quorarium_core::tools::compare::COMPARISONS;
 use quorarium_engine::protocol::rule::{Rule, Switch};
 

@@ -2,7 +2,7 @@
 
 use crate::support::files::files_below;
 use quorarium_core::catalog;
-use quorarium_core::presets::{self, LECTURE_CARDS, LECTURES, PRESETS, UNLISTED, named};
+use quorarium_core::scenario::presets::{self, LECTURE_CARDS, LECTURES, PRESETS, UNLISTED, named};
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_core::session::reporting::runner::run_scenario;
 use quorarium_core::tools::compare::{COMPARISONS, Comparison};

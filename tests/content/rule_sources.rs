@@ -3,8 +3,9 @@
 #[path = "../../crates/xtask/src/rule_source.rs"]
 mod rule_source;
 
+use quorarium_core::catalog;
+use quorarium_core::scenario::presets;
 use quorarium_core::session::opening::open::open_scenario;
-use quorarium_core::{catalog, presets};
 use std::collections::BTreeSet;
 use std::path::Path;
 

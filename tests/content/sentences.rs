@@ -2,7 +2,7 @@
 
 use quorarium_core::catalog;
 use quorarium_core::explain::sources::source_name;
-use quorarium_core::presets::{LECTURES, PRESETS};
+use quorarium_core::scenario::presets::{LECTURES, PRESETS};
 use quorarium_core::scene::consequences::rules_off_label;
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_engine::protocol::fact::fill;
@@ -89,7 +89,7 @@ fn a_step_down_is_the_main_sentence_in_every_protocol() {
 
 #[test]
 fn a_late_reply_of_raft_does_not_explain_a_headline_about_pods() {
-    let text = quorarium_core::presets::named("etcd", "kubectl-apply").unwrap().text;
+    let text = quorarium_core::scenario::presets::named("etcd", "kubectl-apply").unwrap().text;
     let mut session = open_scenario(text).unwrap().session;
     session.seek(197);
     assert!(session.is_late_reply(&session.tell(197, 197)[0]));

@@ -3,7 +3,7 @@
 use quorarium_core::catalog::{find_protocol, own_rules};
 use quorarium_core::lesson::collection::File;
 use quorarium_core::lesson::course::{TERMS, lessons};
-use quorarium_core::presets;
+use quorarium_core::scenario::presets;
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_core::site::link::route::Route;

@@ -2,8 +2,8 @@
 //! whole scenario that does not hold.
 
 use crate::support::scenarios::open;
-use quorarium_core::presets;
 use quorarium_core::scenario::parse::{parse, parse_statement};
+use quorarium_core::scenario::presets;
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::open;
 

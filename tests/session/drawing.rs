@@ -3,8 +3,8 @@
 mod removal;
 
 use crate::support::scenarios::{manual_figures, open, open_inline, try_open};
-use quorarium_core::presets;
 use quorarium_core::scenario::drawing::PictureKind::{Full, Plain, SpaceTime};
+use quorarium_core::scenario::presets;
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_engine::translation::{fill as fill_in, in_english};
 

@@ -13,7 +13,7 @@
 
 use crate::support::scenarios::run;
 use quorarium_core::picture::stills::mermaid;
-use quorarium_core::presets::PRESETS;
+use quorarium_core::scenario::presets::PRESETS;
 use quorarium_engine::sim::event::EventKind;
 use std::collections::BTreeSet;
 

@@ -4,7 +4,7 @@ use quorarium::web::action::UiAction;
 use quorarium::web::lab::state::sharing::{BrowserEffect, ScenarioText};
 use quorarium::web::lab::state::story::StoryTab;
 use quorarium::web::lab::state::{LabState, open_session};
-use quorarium_core::presets;
+use quorarium_core::scenario::presets;
 use quorarium_core::session::opening::open;
 use quorarium_core::site::link::{Link, Source};
 

@@ -91,7 +91,9 @@ fn a_goal_stays_reached_after_it_has_held_once() {
 fn a_condition_on_a_part_of_a_list_agrees_with_the_whole_list() {
     use quorarium_core::scenario::condition::{Condition, Expr};
     use quorarium_engine::protocol::value::Value;
-    for preset in quorarium_core::presets::PRESETS.iter().filter(|it| it.protocol != "paxos") {
+    for preset in
+        quorarium_core::scenario::presets::PRESETS.iter().filter(|it| it.protocol != "paxos")
+    {
         let mut session =
             quorarium_core::session::opening::open::open_scenario(preset.text).unwrap().session;
         let steps = (0..=session.last_step()).step_by(1 + session.last_step() as usize / 12);

@@ -2,7 +2,7 @@
 
 use crate::support::scenarios::open_inline;
 use quorarium_core::explain::why::{About, Why};
-use quorarium_core::presets::{self, PRESETS};
+use quorarium_core::scenario::presets::{self, PRESETS};
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_engine::sim::event::EventKind;

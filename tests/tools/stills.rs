@@ -4,7 +4,7 @@
 use quorarium_core::picture::markup::svg;
 use quorarium_core::picture::stills::still;
 use quorarium_core::picture::{Form, Frame, Point, Shape, px};
-use quorarium_core::presets::PRESETS;
+use quorarium_core::scenario::presets::PRESETS;
 use quorarium_core::session::reporting::runner::end_of_scenario;
 use resvg::tiny_skia::Pixmap;
 use std::collections::BTreeMap;

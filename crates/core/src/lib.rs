@@ -10,7 +10,6 @@ pub mod explain;
 pub mod language;
 pub mod lesson;
 pub mod picture;
-pub mod presets;
 mod random;
 pub mod scenario;
 pub mod scene;

@@ -78,6 +78,7 @@ pub mod parse;
 pub(crate) mod pasted;
 pub mod phrase;
 pub mod picture_parts;
+pub mod presets;
 pub mod recovery;
 pub mod section;
 pub(crate) mod spelling;

@@ -9,7 +9,7 @@ use quorarium_core::catalog::find_protocol;
 use quorarium_core::lesson::course;
 use quorarium_core::picture::layouts::space_time::Arrangement;
 use quorarium_core::picture::stills::{mermaid, still};
-use quorarium_core::presets;
+use quorarium_core::scenario::presets;
 use quorarium_core::scenario::word::unknown;
 use quorarium_core::session::Session;
 use quorarium_core::session::past::bookmark::Bookmark;

@@ -12,7 +12,7 @@ pub(crate) fn for_audience(session: &Session) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorarium_core::presets::LECTURES;
+    use quorarium_core::scenario::presets::LECTURES;
     use quorarium_core::session::opening::open::open_scenario;
     use quorarium_core::site::link::Link;
 

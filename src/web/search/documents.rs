@@ -7,7 +7,7 @@ use crate::web::topics;
 use quorarium_core::catalog::find_protocol;
 use quorarium_core::lesson::course::{ABOUT, ASKED, TERMS, lessons};
 use quorarium_core::lesson::path::LearningPath;
-use quorarium_core::presets::{LECTURE_CARDS, PRESETS, Preset};
+use quorarium_core::scenario::presets::{LECTURE_CARDS, PRESETS, Preset};
 use quorarium_core::session::running::multi_raft;
 use quorarium_core::site::link::lesson_source::along;
 use quorarium_core::site::link::ready::ReadyLab;

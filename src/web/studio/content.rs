@@ -3,7 +3,7 @@
 use crate::web::embed::spec::Spec;
 use quorarium_core::catalog::{entries, find_protocol};
 use quorarium_core::lesson::course::COURSE;
-use quorarium_core::presets::{self, Preset};
+use quorarium_core::scenario::presets::{self, Preset};
 use quorarium_core::session::Session;
 use quorarium_core::session::running::multi_raft;
 use quorarium_core::site::link::Kind;

@@ -1,6 +1,6 @@
 //! What the Teach page says about a lecture beyond its card. All of it is read from the lecture's text.
 
-use quorarium_core::presets::Preset;
+use quorarium_core::scenario::presets::Preset;
 
 /// The pace of a lecturer who also points at the picture.
 const WORDS_PER_MINUTE: usize = 120;
@@ -30,7 +30,7 @@ pub fn minutes(lecture: &Preset) -> usize {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorarium_core::presets::{LECTURE_CARDS, LECTURES};
+    use quorarium_core::scenario::presets::{LECTURE_CARDS, LECTURES};
 
     #[test]
     fn each_lecture_lists_its_questions_and_fills_about_15_minutes() {

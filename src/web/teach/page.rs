@@ -12,7 +12,7 @@ use crate::web::widgets::icon::{self, icon};
 use crate::web::{icons, site};
 use quorarium_core::assets::live::style_sheets;
 use quorarium_core::lesson::course::{COURSE, CoursePart, Entry};
-use quorarium_core::presets::{self, LECTURE_CARDS, LECTURES, LectureCard, Preset};
+use quorarium_core::scenario::presets::{self, LECTURE_CARDS, LECTURES, LectureCard, Preset};
 use quorarium_core::site::link::lesson_source::LessonSource;
 use quorarium_core::tools::practice::topics::TOPICS;
 use quorarium_engine::translation::{lookup, tr};

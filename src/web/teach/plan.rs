@@ -70,7 +70,7 @@ mod tests {
     use super::super::outline;
     use super::*;
     use quorarium_core::lesson::course::{CHALLENGES, FILES};
-    use quorarium_core::presets;
+    use quorarium_core::scenario::presets;
     use quorarium_core::site::link::Query;
 
     #[test]

@@ -6,7 +6,7 @@ use gloo_timers::future::TimeoutFuture;
 use quorarium_core::picture::Frame;
 use quorarium_core::picture::layouts::description::Description;
 use quorarium_core::picture::parts::layout::Beside;
-use quorarium_core::presets::Preset;
+use quorarium_core::scenario::presets::Preset;
 use quorarium_core::session::opening::open::open_scenario;
 use yew::Html;
 

@@ -3,9 +3,9 @@
 use quorarium_core::catalog;
 use quorarium_core::lesson::course::{ABOUT, COURSE, TERMS, lessons};
 use quorarium_core::lesson::path::LearningPath;
-use quorarium_core::presets::{PRESETS, TOPICS, UNLISTED};
 use quorarium_core::scenario::invitation::Invitation;
 use quorarium_core::scenario::parse::parse_statement;
+use quorarium_core::scenario::presets::{PRESETS, TOPICS, UNLISTED};
 use quorarium_core::scene::rule_titles::rule_title;
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_core::session::running::multi_raft::presets as multi_raft_presets;

@@ -4,7 +4,7 @@ use super::COURSE;
 use quorarium_core::lesson::course::{ABOUT, ASKED, TERMS, lessons};
 use quorarium_core::lesson::prose::{Prose, Text, plain};
 use quorarium_core::lesson::{Block, Lesson};
-use quorarium_core::presets;
+use quorarium_core::scenario::presets;
 
 /// The terms that a student needs in order to read the papers and pass an exam.
 #[rustfmt::skip]

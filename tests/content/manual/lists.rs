@@ -8,7 +8,7 @@ use quorarium_core::catalog;
 use quorarium_core::catalog::custom::is_custom;
 use quorarium_core::lesson::{Control, Detail};
 use quorarium_core::picture::charts::diagram::DIAGRAMS;
-use quorarium_core::presets::LECTURE_CARDS;
+use quorarium_core::scenario::presets::LECTURE_CARDS;
 use quorarium_core::session::reporting::runner::run_scenario;
 use quorarium_core::site::link::ready::READY_LABS;
 use quorarium_core::site::link::{Link, QUESTION_PARAMETERS, View};

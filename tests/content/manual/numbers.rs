@@ -2,7 +2,7 @@
 
 use super::reading::{passage, read, unwrapped};
 use quorarium_core::lesson::course::lessons;
-use quorarium_core::presets::LECTURE_CARDS;
+use quorarium_core::scenario::presets::LECTURE_CARDS;
 use quorarium_core::tools::exercise::catalog::{EXERCISE_LESSONS, find_exercise_lesson};
 use quorarium_core::tools::practice::topics::TOPICS;
 

@@ -12,7 +12,7 @@ use quorarium_core::picture::markup::stylesheet::Theme;
 use quorarium_core::picture::parts::layout::{Beside, Bounds};
 use quorarium_core::picture::stills::still;
 use quorarium_core::picture::{Form, Frame, Shape};
-use quorarium_core::presets::LECTURES;
+use quorarium_core::scenario::presets::LECTURES;
 use quorarium_core::session::Session;
 use quorarium_core::story::handout::images::{Images, Look};
 

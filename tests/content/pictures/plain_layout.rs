@@ -8,7 +8,7 @@ use quorarium_core::picture::layouts::description::Description;
 use quorarium_core::picture::layouts::plain;
 use quorarium_core::picture::parts::layout::{Beside, length};
 use quorarium_core::picture::{Form, Frame, Point, Shape};
-use quorarium_core::presets::LECTURES;
+use quorarium_core::scenario::presets::LECTURES;
 use quorarium_core::session::Session;
 use std::collections::BTreeMap;
 

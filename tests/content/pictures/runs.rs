@@ -6,7 +6,7 @@ use quorarium_core::lesson::{Detail, Lesson};
 use quorarium_core::picture::Frame;
 use quorarium_core::picture::marks::emphasis::Emphasis;
 use quorarium_core::picture::parts::layout::Beside;
-use quorarium_core::presets::{LECTURES, PRESETS};
+use quorarium_core::scenario::presets::{LECTURES, PRESETS};
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::open::open_within;
 use std::ops::RangeInclusive;

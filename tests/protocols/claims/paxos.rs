@@ -3,7 +3,7 @@
 use super::oracle::{Oracle, Question, Verdict};
 use super::runs::faults_of;
 use super::texts::Text;
-use quorarium_core::presets::{LECTURES, PRESETS};
+use quorarium_core::scenario::presets::{LECTURES, PRESETS};
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_engine::protocol::assertion::{Mood, claims};
 use quorarium_engine::protocol::cluster::NodeId;

@@ -15,7 +15,7 @@ use quorarium_core::lesson::course::{Overview, is_core};
 use quorarium_core::lesson::player::{Player, perform};
 use quorarium_core::lesson::reading::Reading;
 use quorarium_core::lesson::{Lesson, compile};
-use quorarium_core::presets::LECTURES;
+use quorarium_core::scenario::presets::LECTURES;
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_engine::protocol::digest::Digest;

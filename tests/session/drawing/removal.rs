@@ -1,7 +1,7 @@
 //! Editing one stop leaves the pictures of the others as they were.
 
 use crate::support::scenarios::open;
-use quorarium_core::presets::LECTURES;
+use quorarium_core::scenario::presets::LECTURES;
 use quorarium_core::session::past::bookmark::Bookmark;
 use quorarium_core::story::script::Script;
 

@@ -3,7 +3,7 @@
 use super::{CASES, all_end_with};
 use crate::support::program::{file, quorarium};
 use quorarium_core::lesson::compile;
-use quorarium_core::presets::PRESETS;
+use quorarium_core::scenario::presets::PRESETS;
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_core::site::npm;
 use quorarium_core::tools::compare::Comparison;

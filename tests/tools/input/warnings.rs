@@ -4,7 +4,7 @@ use super::CASES;
 use crate::support::files::files_below;
 use crate::support::program::{file, quorarium};
 use crate::support::sweep;
-use quorarium_core::presets::PRESETS;
+use quorarium_core::scenario::presets::PRESETS;
 use quorarium_core::session::lint::run_multi_raft;
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_core::session::reporting::runner::play;

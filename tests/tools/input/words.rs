@@ -212,7 +212,7 @@ fn the_statements_in_hints_can_be_followed() {
 #[test]
 fn the_command_line_takes_other_names() {
     assert_eq!(words::protocol("multiraft"), "multi-raft");
-    let name = quorarium_core::presets::of("two-phase-commit").next().unwrap().name;
+    let name = quorarium_core::scenario::presets::of("two-phase-commit").next().unwrap().name;
     let built_in = format!("2pc/{name}");
     for arguments in [
         &["swarm", "abd", "--seeds=1", "--events=50", "--nodes=3", "--set", "R=3"][..],

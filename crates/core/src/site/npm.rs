@@ -9,10 +9,10 @@ use crate::session::lint::Warning;
 
 use crate::picture::markup::stylesheet::{Theme, stylesheet};
 use crate::picture::stills::still;
-use crate::presets;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::phrase::CheckVerb;
+use crate::scenario::presets;
 use crate::scenario::statement::Statement;
 use crate::scenario::vocabulary::Vocabulary;
 use crate::scenario::word::did_you_mean;

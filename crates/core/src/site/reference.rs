@@ -1,13 +1,14 @@
 //! The reference of the scenario language, printed from the parser's table and the protocols' own lists: as Markdown, as
 //! a page whose examples open in the lab, and as `llms.txt`.
 
+use crate::catalog;
 use crate::scenario::grammar::conditions::CONDITIONS;
 use crate::scenario::grammar::forms::{GROUPS, ROWS};
 use crate::scenario::parse::parse;
+use crate::scenario::presets;
 use crate::scenario::statement::Statement;
 use crate::session::Session;
 use crate::site::link::Link;
-use crate::{catalog, presets};
 use quorarium_engine::protocol::domain::Domain;
 use quorarium_engine::protocol::erased::AnyProtocol;
 use quorarium_engine::protocol::invariant;

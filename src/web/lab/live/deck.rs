@@ -23,7 +23,7 @@ use crate::web::present::command::Command;
 use crate::web::present::presentation::unit;
 use crate::web::present::visit_presenting;
 use quorarium_core::picture::parts::target::Target;
-use quorarium_core::presets;
+use quorarium_core::scenario::presets;
 use quorarium_core::site::link::route::Route;
 use yew::classes;
 

@@ -20,7 +20,7 @@ fn lab(text: &str) -> LabState {
 }
 
 fn preset(protocol: &str, name: &str) -> LabState {
-    lab(quorarium_core::presets::named(protocol, name).expect(name).text)
+    lab(quorarium_core::scenario::presets::named(protocol, name).expect(name).text)
 }
 
 fn act(lab: &mut LabState, line: &str) {
@@ -212,7 +212,7 @@ fn a_caption_ends_when_the_reader_leaves_the_scenario() {
         assert_eq!((lab.run.step(), lab.run.shown.branch()), (step, "main"));
         assert!(lab.run.caption().is_some() && lab.run.departure.is_none());
     }
-    for preset in quorarium_core::presets::PRESETS {
+    for preset in quorarium_core::scenario::presets::PRESETS {
         assert_eq!(lab(preset.text).run.departure, None, "{}", preset.name);
     }
 }

@@ -151,7 +151,8 @@ fn a_run_can_be_restored_after_a_reset_or_a_new_cluster() {
 
 #[test]
 fn simultaneous_steps_are_played_one_by_one() {
-    let figure = quorarium_core::presets::named("raft", "figure-8").expect("a preset").text;
+    let figure =
+        quorarium_core::scenario::presets::named("raft", "figure-8").expect("a preset").text;
     let Ok(reading) = quorarium_core::session::opening::open::open_within(figure, None) else {
         panic!()
     };

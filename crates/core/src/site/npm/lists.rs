@@ -2,8 +2,8 @@
 
 use super::{ApiResult, range};
 use crate::catalog;
-use crate::presets::PRESETS;
 use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::presets::PRESETS;
 use crate::session::Session;
 use quorarium_engine::protocol::rule::Switch;
 use quorarium_engine::sim::history::{NOBODY, Record};

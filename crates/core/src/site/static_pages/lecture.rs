@@ -4,7 +4,7 @@ use super::frame::{Address, Page, sheet};
 use super::{File, preview};
 use crate::assets::live::style_sheets;
 use crate::language::ENGLISH;
-use crate::presets::{LECTURES, Preset};
+use crate::scenario::presets::{LECTURES, Preset};
 use crate::session::opening::open::open_scenario;
 use crate::story::handout::{self, Handout, Options};
 

@@ -1,7 +1,7 @@
 //! Finds the step that shows a line of a reference page, by running scenarios.
 
 use crate::lesson::collection::File;
-use crate::presets;
+use crate::scenario::presets;
 use crate::session::reporting::runner::end_of_scenario;
 use crate::site::link::{Link, Source};
 use crate::site::reference_pages::ReferencePage;

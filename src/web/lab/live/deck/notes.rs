@@ -3,7 +3,7 @@
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::reader::cues::{Place, Words};
 use crate::web::present::notes::NotesUpdate;
-use quorarium_core::presets;
+use quorarium_core::scenario::presets;
 use quorarium_engine::translation::{lookup, tr};
 
 /// The number of recent events that the notes of a lab list.

@@ -10,7 +10,7 @@ use crate::web::lab::state::{LabState, open_session};
 use answers::{ACCEPTED, ANSWERS, FORGETFUL, LECTURE};
 use quorarium_core::explain::stall::Fate;
 use quorarium_core::picture::parts::target::Target;
-use quorarium_core::presets::PRESETS;
+use quorarium_core::scenario::presets::PRESETS;
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_core::session::typed_line::SEED;
 use quorarium_core::site::link::Link;

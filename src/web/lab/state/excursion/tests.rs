@@ -4,7 +4,7 @@ use super::*;
 use crate::web::lab::state::reader::cues::{Place, Words};
 use crate::web::lab::state::reader::moves::{self, Command};
 use crate::web::lab::state::sharing::ScenarioText;
-use quorarium_core::presets::{self, LECTURES, Preset};
+use quorarium_core::scenario::presets::{self, LECTURES, Preset};
 use quorarium_core::site::link::Link;
 
 /// The record of two moves at the fourth stop of the lecture on replication, as its first version stored it.

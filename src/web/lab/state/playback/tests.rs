@@ -6,7 +6,7 @@ mod pacing;
 use crate::web::action::UiAction;
 use crate::web::lab::state::LabState;
 use crate::web::pace::Speed;
-use quorarium_core::presets::PRESETS;
+use quorarium_core::scenario::presets::PRESETS;
 use quorarium_core::scene::MessageEnd;
 use quorarium_core::session::reporting::runner::end_of_scenario;
 use quorarium_engine::protocol::headline::Count;

@@ -6,7 +6,7 @@ use crate::web::action::UiAction;
 use crate::web::lab::state::sharing::ScenarioText;
 use crate::web::lab::state::{LabState, open_session};
 use quorarium_core::picture::parts::target::Target;
-use quorarium_core::presets;
+use quorarium_core::scenario::presets;
 use quorarium_core::scenario::subject::Subject;
 use quorarium_core::site::link::Link;
 use quorarium_core::site::link::figure::RestingStop;

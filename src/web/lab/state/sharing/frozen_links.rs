@@ -5,7 +5,7 @@ use super::ScenarioText;
 use crate::web::lab::state::reader::moves::rest_at;
 use crate::web::lab::state::{LabState, open_session};
 use miniz_oxide::inflate::decompress_to_vec;
-use quorarium_core::presets;
+use quorarium_core::scenario::presets;
 use quorarium_core::session::past::bookmark::Bookmark;
 use quorarium_core::site::link::figure::RestingStop;
 use quorarium_core::site::link::{Link, QUESTION_PARAMETERS, Query, Source};

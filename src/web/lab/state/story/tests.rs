@@ -7,7 +7,7 @@ use crate::web::lab::state::reader::cues::Place;
 use crate::web::lab::state::reader::moves;
 use crate::web::lab::state::sharing::{BrowserEffect, LabTask, ScenarioText};
 use crate::web::lab::state::{LabState, open_session};
-use quorarium_core::presets;
+use quorarium_core::scenario::presets;
 use quorarium_core::site::link::Link;
 use quorarium_core::tools::editor_help::check;
 

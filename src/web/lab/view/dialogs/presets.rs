@@ -3,7 +3,7 @@
 use crate::web::lab::state::LabState;
 use crate::web::player::share::save;
 use crate::web::topics::{self, Topic};
-use quorarium_core::presets::{self, LECTURE_CARDS, Preset};
+use quorarium_core::scenario::presets::{self, LECTURE_CARDS, Preset};
 use quorarium_engine::translation::{lookup, msg, tr};
 use yew::prelude::*;
 

@@ -113,7 +113,7 @@ fn the_certificates_are_those_of_the_index_that_an_author_has_chosen() {
 
 #[test]
 fn the_subject_of_a_slide_recolors_no_entry() {
-    let lecture = crate::presets::named("pbft", "lecture").unwrap();
+    let lecture = crate::scenario::presets::named("pbft", "lecture").unwrap();
     let mut session = open_scenario(lecture.text).unwrap().session;
 
     // A has equivocated at the first stop. At the second, B committed in another view than C and D.

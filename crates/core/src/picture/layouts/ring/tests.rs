@@ -198,7 +198,7 @@ fn a_lesson_that_counts_nothing_shows_no_rivals() {
 
 #[test]
 fn every_log_of_figure_7_shows_its_last_entry_beside_a_panel() {
-    let text = crate::presets::named("raft", "figure-7").unwrap().text;
+    let text = crate::scenario::presets::named("raft", "figure-7").unwrap().text;
     let scene = open_within(text, None).unwrap().session.restarted().unwrap().scene();
 
     for frame in [LAB, Frame { width: 946, height: 536 }] {

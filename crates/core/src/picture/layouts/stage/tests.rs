@@ -3,7 +3,7 @@
 use super::*;
 use crate::picture::markup::svg;
 use crate::picture::test_support::{check_inside, check_keys};
-use crate::presets::PRESETS;
+use crate::scenario::presets::PRESETS;
 use crate::session::Session;
 use crate::session::opening::open::open_within;
 use quorarium_engine::protocol::time::Micros;

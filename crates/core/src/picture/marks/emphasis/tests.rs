@@ -275,7 +275,7 @@ fn a_chosen_count_has_only_the_nodes_that_form_the_quorum() {
 
 /// The scene on the slide of a built-in lecture whose caption starts with these words.
 fn slide(protocol: &str, name: &str, caption: &str) -> Scene {
-    let lecture = crate::presets::named(protocol, name).unwrap();
+    let lecture = crate::scenario::presets::named(protocol, name).unwrap();
     let mut session = open_scenario(lecture.text).unwrap().session;
     let stops = session.stops();
     let stop = stops.iter().flat_map(|it| it.captions()).find(|it| it.note.starts_with(caption));

@@ -1,7 +1,7 @@
 //! From typed and pasted cells to a run, and back.
 
 use super::{Column, Grid, Place};
-use crate::presets::PRESETS;
+use crate::scenario::presets::PRESETS;
 use crate::session::opening::open::open_scenario;
 use crate::site::link::Query;
 
