@@ -3,7 +3,6 @@
 
 use super::Failure;
 use quorarium_core::catalog::{entries, find_protocol};
-use quorarium_core::language::{ENGLISH, LANGUAGES};
 use quorarium_core::lesson::course::lessons;
 use quorarium_core::lesson::{Block, Lesson};
 use quorarium_core::scenario::parse::parse;
@@ -11,6 +10,7 @@ use quorarium_core::scenario::presets;
 use quorarium_core::site::link::ready::READY_LABS;
 use quorarium_core::site::reference_pages::REFERENCE_PAGES;
 use quorarium_core::site::start_cluster::START_PROTOCOL;
+use quorarium_core::text::language::{ENGLISH, LANGUAGES};
 use quorarium_core::tools::compare::COMPARISONS;
 use quorarium_core::tools::exercise::catalog::EXERCISE_LESSONS;
 use quorarium_core::tools::find_bug::{ADVERSARY, undecided};

@@ -4,10 +4,10 @@ use super::input::{Input, Limits};
 use super::lessons::files::Lessons;
 use super::output::{save_with_folder, say};
 use super::{Failure, folder};
-use quorarium_core::language::file::File;
-use quorarium_core::language::is_tag;
 use quorarium_core::lesson::GlossaryTerm;
 use quorarium_core::lesson::collection::Collection;
+use quorarium_core::text::language::file::File;
+use quorarium_core::text::language::is_tag;
 use std::path::{Path, PathBuf};
 
 /// The name of a TOML file without its extension.

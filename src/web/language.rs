@@ -3,7 +3,7 @@
 use super::browser::{deployment, files};
 use crate::web::browser::lazy::lazy;
 use gloo_utils::{document_element, window};
-use quorarium_core::language::{
+use quorarium_core::text::language::{
     ENGLISH, INSTALLED, LANGUAGES, OFFERS, install, stop_translating, translate_if_covered,
 };
 use quorarium_engine::translation::{is_translating, msg};

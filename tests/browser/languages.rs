@@ -1,8 +1,8 @@
 //! The start page, a lab and the translated lessons in every language, the offer of the browser's language, and the pages that a
 //! language does not cover.
 
-use quorarium_core::language::LANGUAGES;
-use quorarium_core::language::file::File;
+use quorarium_core::text::language::LANGUAGES;
+use quorarium_core::text::language::file::File;
 use serde_json::json;
 use thirtyfour::prelude::*;
 

@@ -2,10 +2,10 @@
 
 use std::fs;
 
-use quorarium_core::language::LANGUAGES;
 use quorarium_core::lesson::course::{ABOUT, lessons};
 use quorarium_core::lesson::{Block, Lesson};
 use quorarium_core::site::reference_pages::REFERENCE_PAGES;
+use quorarium_core::text::language::LANGUAGES;
 use quorarium_core::tools::practice::families;
 use serde_json::json;
 use thirtyfour::prelude::*;

@@ -2,7 +2,6 @@
 
 use crate::content::languages::{english, shown, speak};
 use crate::support::generated;
-use quorarium_core::language::file::File;
 use quorarium_core::lesson::check::check;
 use quorarium_core::lesson::collection::{self, assemble};
 use quorarium_core::lesson::compile::{self, Source};
@@ -10,6 +9,7 @@ use quorarium_core::lesson::course::Outline;
 use quorarium_core::lesson::progress::Progress;
 use quorarium_core::lesson::{Block, DecodeError, Detail, Lesson};
 use quorarium_core::scenario::presets;
+use quorarium_core::text::language::file::File;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::process::Command;

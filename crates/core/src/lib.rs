@@ -7,7 +7,6 @@
 pub mod assets;
 pub mod catalog;
 pub mod explain;
-pub mod language;
 pub mod lesson;
 pub mod picture;
 mod random;

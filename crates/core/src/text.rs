@@ -4,6 +4,7 @@
 //! gets the same line endings from the reader that takes it.
 
 pub mod direction;
+pub mod language;
 #[cfg(not(target_arch = "wasm32"))]
 mod toml;
 

@@ -1,4 +1,4 @@
-//! The macros that mark text for translation, and the lookup behind them. The page uses them through `quorarium_core::language`.
+//! The macros that mark text for translation, and the lookup behind them. The page uses them through `quorarium_core::text::language`.
 //!
 //! A template is looked up first and filled in afterwards, so names and values are never translated. Translated text is only for
 //! display: it must not be compared with a literal, parsed, or put into anything that is hashed or saved.

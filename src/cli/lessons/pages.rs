@@ -4,10 +4,10 @@ use super::files::Lessons;
 use crate::cli::input::Limits;
 use crate::cli::output::save_with_folder;
 use crate::cli::{Failure, languages, png, summaries};
-use quorarium_core::language::{ENGLISH, LANGUAGES, install, translate_if_covered};
 use quorarium_core::lesson::compile::Source;
 use quorarium_core::lesson::player::PlayError;
 use quorarium_core::site::static_pages;
+use quorarium_core::text::language::{ENGLISH, LANGUAGES, install, translate_if_covered};
 use std::path::PathBuf;
 use std::{panic, thread};
 

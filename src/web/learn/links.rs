@@ -8,7 +8,6 @@ use crate::web::player::header::{Toolbar, labeled};
 use crate::web::site::lab_address;
 use crate::web::widgets::icon;
 use quorarium_core::catalog::find_protocol;
-use quorarium_core::language::ENGLISH;
 use quorarium_core::lesson::Place;
 use quorarium_core::lesson::course::{
     CHALLENGES, Challenge, TRANSLATED, challenged_in, lessons, place_in_chapter,
@@ -17,6 +16,7 @@ use quorarium_core::lesson::overview::anchor;
 use quorarium_core::lesson::passage::Kind;
 use quorarium_core::site::link::lesson_source::{ENDING, LessonSource, along, resuming};
 use quorarium_core::site::reference_pages::ReferencePage;
+use quorarium_core::text::language::ENGLISH;
 use quorarium_core::tools::practice::topics::taught_in;
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;

@@ -11,8 +11,8 @@ use super::passages::{self, Passage};
 use super::protocols::{Spellings, agreement};
 use super::score::{DESCRIPTION, HEADING, KEYWORD, Matches, NAME, Phrase, SUBJECT, max, shares};
 use super::vocabulary::{Term, Vocabulary};
-use quorarium_core::language::INSTALLED;
 use quorarium_core::lesson::course::TRANSLATED;
+use quorarium_core::text::language::INSTALLED;
 
 /// A result must reach this fraction of the best score.
 const CUTOFF: f32 = 0.3;

@@ -5,10 +5,10 @@ mod questions;
 use super::actions::ACTIONS;
 use super::documents::{self, Document, Downloads, EXAMPLES, Kind};
 use super::ranking::Index;
-use quorarium_core::language::file::File;
-use quorarium_core::language::install;
 use quorarium_core::site::link::route::Route;
 use quorarium_core::site::static_pages;
+use quorarium_core::text::language::file::File;
+use quorarium_core::text::language::install;
 use std::path::Path;
 use std::sync::LazyLock;
 

@@ -5,9 +5,9 @@ use crate::web::dom_events;
 use crate::web::embed::options::{Controls, Panel, Theme};
 use crate::web::embed::spec::{HEIGHTS, SIZES, Size, Spec, WIDTHS, language};
 use crate::web::widgets::number_field::NumberField;
-use quorarium_core::language::LANGUAGES;
 use quorarium_core::site::link::Kind;
 use quorarium_core::site::link::figure::RestingStop;
+use quorarium_core::text::language::LANGUAGES;
 use quorarium_engine::translation::tr;
 use yew::prelude::*;
 

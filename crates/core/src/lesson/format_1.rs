@@ -5,7 +5,7 @@
 
 use super::prose::{Prose, Text};
 use super::{GlossaryTerm, Predict};
-use crate::language::ENGLISH;
+use crate::text::language::ENGLISH;
 use serde::Deserialize;
 
 #[derive(Deserialize)]

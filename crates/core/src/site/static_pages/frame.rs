@@ -2,9 +2,9 @@
 
 use super::File;
 use crate::assets::live::style_sheets;
-use crate::language::ENGLISH;
 use crate::picture::markup::stylesheet;
 use crate::text::escaped;
+use crate::text::language::ENGLISH;
 use quorarium_engine::translation::tr;
 
 pub const STYLE: &str = "style.css";

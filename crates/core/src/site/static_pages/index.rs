@@ -2,13 +2,13 @@
 
 use super::frame::{Address, Page, STYLE};
 use super::{File, lecture, preview, summaries};
-use crate::language::ENGLISH;
 use crate::lesson::course::{ABOUT, COURSE, Overview, is_core};
 use crate::lesson::path::LearningPath;
 use crate::scenario::presets::{LECTURES, Preset};
 use crate::site::link::lesson_source::along;
 use crate::site::reference_pages::{REFERENCE, REFERENCE_PAGES, ReferencePage};
 use crate::text::escaped;
+use crate::text::language::ENGLISH;
 
 /// The list of lessons, by chapter.
 pub fn index() -> File {

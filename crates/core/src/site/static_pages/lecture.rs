@@ -3,10 +3,10 @@
 use super::frame::{Address, Page, sheet};
 use super::{File, preview};
 use crate::assets::live::style_sheets;
-use crate::language::ENGLISH;
 use crate::scenario::presets::{LECTURES, Preset};
 use crate::session::opening::open::open_scenario;
 use crate::story::handout::{self, Handout, Options};
+use crate::text::language::ENGLISH;
 
 /// The folder that holds these pages.
 pub const LECTURE_FOLDER: &str = "lectures";

@@ -2,9 +2,9 @@
 
 use super::frame::{Address, Page, REFERENCE_STYLE};
 use super::{File, preview};
-use crate::language::ENGLISH;
 use crate::site::link::route::Route;
 use crate::site::reference_pages::ReferencePage;
+use crate::text::language::ENGLISH;
 
 /// The folder of a reference page, in place of a lesson's id.
 pub(super) fn id(summary: &ReferencePage) -> String {
