@@ -9,7 +9,6 @@ pub mod catalog;
 pub mod explain;
 pub mod lesson;
 pub mod picture;
-mod random;
 pub mod scenario;
 pub mod scene;
 pub mod services;

@@ -6,6 +6,7 @@ pub mod lint;
 pub mod opening;
 pub mod pacing;
 pub mod past;
+pub(crate) mod random;
 pub mod reporting;
 pub mod resolving;
 pub mod running;

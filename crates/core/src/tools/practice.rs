@@ -15,7 +15,7 @@ mod transactions;
 pub mod worksheet;
 mod zab;
 
-use crate::random::Random;
+use crate::session::random::Random;
 use problem::Problem;
 use quorarium_engine::translation::msg;
 

@@ -18,7 +18,7 @@ mod untimed;
 use super::failed::Failed;
 use crate::catalog::find_protocol;
 use crate::catalog::own_node::{self, NodeCode};
-use crate::random::Random;
+use crate::session::random::Random;
 use disks::Disks;
 use healing::{Demand, Healing};
 use quorarium_engine::sim::swarm::Failure;

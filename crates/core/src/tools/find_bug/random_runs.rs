@@ -13,10 +13,10 @@ mod walk;
 
 use super::reach::Schedule;
 use super::reach::bounds::Stated;
-use crate::random::Random;
 use crate::scenario::condition::Condition;
 use crate::scenario::vocabulary::NEXT_LEADER;
 use crate::session::Session;
+use crate::session::random::Random;
 use crate::session::running::explore::Goals;
 use hints::Hints;
 use moves::Style;

@@ -8,8 +8,8 @@ use super::problem::{Node, Operation, Part, Problem};
 use super::{Family, Group, families};
 use crate::PUBLIC_URL;
 use crate::explain::sources::source_name;
-use crate::random::Random;
 use crate::scenario::word::unknown;
+use crate::session::random::Random;
 use serde::Serialize;
 use std::ops::RangeInclusive;
 

@@ -2,9 +2,9 @@
 //! must recover.
 
 use super::MultiRaftSession;
-use crate::random::Random;
 use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
 use crate::scenario::parse::parse_statement;
+use crate::session::random::Random;
 use quorarium_engine::multi_raft::descriptor::RangeId;
 use quorarium_engine::multi_raft::{MultiRaft, StoreSet, store_name};
 use quorarium_engine::protocol::time::Micros;

@@ -1,6 +1,6 @@
 //! The clients of a run, which read and write one key.
 
-use crate::random::Random;
+use crate::session::random::Random;
 use quorarium_engine::protocol::cluster::{ClientId, NodeId, NodeSet};
 use quorarium_engine::protocol::command::Operation;
 use quorarium_engine::sim::action::Action;

@@ -7,7 +7,7 @@
 use super::odds::Odds;
 use super::untimed::Untimed;
 use super::{FaultKind, SearchPlan};
-use crate::random::Random;
+use crate::session::random::Random;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::erased::AnyProtocol;
 use quorarium_engine::protocol::value::Value;

@@ -3,7 +3,7 @@
 //! Each run has a theme and draws its own probabilities, because a bug that needs a lot of one fault is often hidden by
 //! another (Groce and others, "Swarm Testing", ISSTA 2012).
 
-use crate::random::Random;
+use crate::session::random::Random;
 
 /// Probabilities in percent.
 #[derive(Clone, Copy, Debug, Default)]

@@ -6,7 +6,7 @@ use super::start::Start;
 use super::timed::{Timed, partition};
 use super::untimed::Untimed;
 use super::{FaultKind, SearchPlan};
-use crate::random::Random;
+use crate::session::random::Random;
 use quorarium_engine::sim::swarm::schedule::{Recorder, Schedule};
 use quorarium_engine::sim::swarm::trial::{Change, Trial};
 use quorarium_engine::sim::swarm::{self, Failure};

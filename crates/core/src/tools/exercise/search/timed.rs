@@ -3,7 +3,7 @@
 
 use super::clients::Clients;
 use super::{FaultKind, SearchPlan};
-use crate::random::Random;
+use crate::session::random::Random;
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::sim::action::Action;
 use quorarium_engine::sim::swarm::trial::Trial;

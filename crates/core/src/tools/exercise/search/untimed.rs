@@ -9,7 +9,7 @@
 use super::clients::Clients;
 use super::odds::Odds;
 use super::{FaultKind, SearchPlan};
-use crate::random::Random;
+use crate::session::random::Random;
 use quorarium_engine::protocol::NodeStatus;
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::sim::action::Action;

@@ -3,7 +3,7 @@
 //! Each run leaves out many kinds of move, because a run with every fault at once makes no progress.
 
 use super::hints::Hints;
-use crate::random::Random;
+use crate::session::random::Random;
 use quorarium_engine::model_checker::{first_request, is_asked, request};
 use quorarium_engine::protocol::cluster::{ClientId, NodeId, NodeSet};
 use quorarium_engine::protocol::command::Operation;

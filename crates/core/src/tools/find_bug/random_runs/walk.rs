@@ -2,7 +2,7 @@
 
 use super::hints::Hints;
 use super::moves::{Chooser, Move, Style};
-use crate::random::Random;
+use crate::session::random::Random;
 use crate::tools::find_bug::reach::bounds::Stated;
 use quorarium_engine::model_checker::Bounds;
 use quorarium_engine::protocol::cluster::NodeSet;

@@ -1,6 +1,6 @@
 //! Client histories of one register: drafting one, ordering its operations, and making real replicas produce it.
 
-use crate::random::Random;
+use crate::session::random::Random;
 use crate::tools::practice::play::Play;
 use quorarium_engine::translation::{in_english, tr};
 

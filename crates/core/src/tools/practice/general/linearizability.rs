@@ -2,7 +2,7 @@
 //! linearizability checker judges it.
 
 use super::history::{Call, Schedule, draft, order};
-use crate::random::Random;
+use crate::session::random::Random;
 use crate::session::resolving::facts::{LINEARIZE_BUDGET, is_linearizable};
 use crate::tools::practice::problem::{
     Figure, Operation, Part, Problem, Reason, yes_if, yes_or_no,

@@ -1,6 +1,6 @@
 //! Which side of a partition makes progress? Each side of a real Raft cluster tries to elect a leader and commit a write.
 
-use crate::random::Random;
+use crate::session::random::Random;
 use crate::tools::practice::play::Play;
 use crate::tools::practice::problem::{Figure, Node, Part, Problem, Reason, Side};
 use quorarium_engine::protocol::value::Value;

@@ -2,7 +2,7 @@
 //! order.
 
 use super::run::{Number, Proposal, VALUES, numbers, prepare, setup};
-use crate::random::Random;
+use crate::session::random::Random;
 use crate::tools::practice::play::Play;
 use crate::tools::practice::problem::{Figure, Part, Problem, Reason};
 use quorarium_engine::sim::network::Body;

@@ -4,7 +4,7 @@ use super::run::{
     NEWCOMER, Number, Past, Proposal, VALUES, collect_promises, deliver, drop_outside, name, names,
     prepare,
 };
-use crate::random::Random;
+use crate::session::random::Random;
 use crate::tools::practice::play::Play;
 use crate::tools::practice::problem::{Figure, Part, Problem, Reason};
 use quorarium_engine::translation::{in_english, msg, tr};

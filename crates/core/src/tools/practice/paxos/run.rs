@@ -1,6 +1,6 @@
 //! Runs of Basic Paxos in which a generator decides which messages arrive, and the real nodes decide everything else.
 
-use crate::random::Random;
+use crate::session::random::Random;
 use crate::tools::practice::play::Play;
 use quorarium_engine::wording::and_list;
 use std::fmt;

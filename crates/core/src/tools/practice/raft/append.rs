@@ -4,7 +4,7 @@ mod choices;
 mod draft;
 
 use super::logs::{Log, number, row, shared, terms, written};
-use crate::random::Random;
+use crate::session::random::Random;
 use crate::tools::practice::play::Play;
 use crate::tools::practice::problem::{Figure, Message, Part, Problem, Reason};
 use quorarium_engine::protocol::value::Value;

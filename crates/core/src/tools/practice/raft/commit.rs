@@ -2,7 +2,7 @@
 
 use super::history::History;
 use super::logs::{Log, drop_all, holders, name, names, number, row, setup, shared, terms};
-use crate::random::Random;
+use crate::session::random::Random;
 use crate::tools::practice::play::Play;
 use crate::tools::practice::problem::{Figure, Part, Problem, Reason, yes_if, yes_or_no};
 use quorarium_engine::protocol::value::Value;

@@ -2,7 +2,7 @@
 
 use super::history::History;
 use super::logs::{Log, end, name, names, row, setup};
-use crate::random::Random;
+use crate::session::random::Random;
 use crate::tools::practice::play::Play;
 use crate::tools::practice::problem::{Figure, Part, Problem, Reason, yes_if, yes_or_no};
 use quorarium_engine::translation::{msg, tr};

@@ -2,7 +2,7 @@
 //! real nodes work out the answers.
 
 use super::logs::{Log, end, shared};
-use crate::random::Random;
+use crate::session::random::Random;
 
 /// The logs of a cluster after some terms.
 #[derive(Clone)]

@@ -3,7 +3,7 @@
 
 use super::history::History;
 use super::logs::{Log, end, has, holders, name, names, row, setup, terms};
-use crate::random::Random;
+use crate::session::random::Random;
 use crate::tools::practice::play::Play;
 use crate::tools::practice::problem::{Figure, Part, Problem, Reason, yes_if, yes_or_no};
 use quorarium_engine::translation::{msg, tr};

@@ -4,7 +4,7 @@
 mod runs;
 
 use super::logs::{HOLE, Log, end, opening, row, shared, written};
-use crate::random::Random;
+use crate::session::random::Random;
 use crate::tools::practice::play::Play;
 use crate::tools::practice::problem::{Figure, Part, Problem, yes_if, yes_or_no};
 use quorarium_engine::translation::tr;

@@ -2,7 +2,7 @@
 //! first, and gives away nothing about the other parts.
 
 use super::run::{COORDINATOR, PARTICIPANTS, disks, interrupted, is, those_with};
-use crate::random::Random;
+use crate::session::random::Random;
 use crate::tools::practice::play::Play;
 use crate::tools::practice::problem::{Figure, Part, Problem, Reason};
 use quorarium_engine::translation::{in_english, msg, tr};

@@ -1,6 +1,6 @@
 //! A real run of two-phase commit, which stops at a random point. Its records are the state that a question shows.
 
-use crate::random::Random;
+use crate::session::random::Random;
 use crate::tools::practice::play::Play;
 use quorarium_engine::protocol::value::Value;
 

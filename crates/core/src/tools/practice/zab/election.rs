@@ -1,7 +1,7 @@
 //! Who wins the election? Each set of running servers holds a real Fast Leader Election.
 
 use super::ensemble::{Disk, QUORUM, SERVERS, for_each, name, names, others, run_epochs, setup};
-use crate::random::Random;
+use crate::session::random::Random;
 use crate::tools::practice::play::Play;
 use crate::tools::practice::problem::{Figure, Part, Problem, Reason};
 use quorarium_engine::translation::{in_english, msg, tr};

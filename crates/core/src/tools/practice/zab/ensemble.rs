@@ -1,6 +1,6 @@
 //! The disks of five ZooKeeper servers, as a real run with several leaders and many crashes has left them.
 
-use crate::random::Random;
+use crate::session::random::Random;
 use crate::tools::practice::play::Play;
 use crate::tools::practice::problem::{Cell, LogRow};
 use quorarium_engine::protocol::command::Origin;

@@ -3,7 +3,7 @@
 use super::ensemble::{
     Disk, QUORUM, SERVERS, draw, elect, for_each, name, names, others, run_epochs, setup,
 };
-use crate::random::Random;
+use crate::session::random::Random;
 use crate::tools::practice::play::Play;
 use crate::tools::practice::problem::{Figure, Part, Problem, Reason};
 use quorarium_engine::translation::{in_english, msg, tr};

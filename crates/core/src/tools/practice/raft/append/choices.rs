@@ -2,7 +2,7 @@
 //! mistakes.
 
 use super::Step;
-use crate::random::Random;
+use crate::session::random::Random;
 use crate::tools::practice::raft::logs::{HOLE, Log, written};
 use quorarium_engine::translation::tr;
 

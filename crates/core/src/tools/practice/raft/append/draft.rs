@@ -2,7 +2,7 @@
 //! log, so that the leader can have been elected and can have committed its entries.
 
 use super::Request;
-use crate::random::Random;
+use crate::session::random::Random;
 use crate::tools::practice::play::Play;
 use crate::tools::practice::raft::history::History;
 use crate::tools::practice::raft::logs::{Log, end, opening, shared, written};
