@@ -8,7 +8,7 @@ use super::input::Limits;
 use super::output::{progress, say, warn, write};
 use clap::{ValueEnum, value_parser};
 use quorarium_core::tools::practice::worksheet::{
-    self, Document, LONG_SEEDS, Sheet, to_html, to_markdown,
+    self, Document, LONG_SEEDS, StudentSheet, to_html, to_markdown,
 };
 use quorarium_core::tools::practice::{Family, families};
 use quorarium_engine::wording::plural;
@@ -71,7 +71,7 @@ enum Format {
 }
 
 impl Format {
-    fn text(self, documents: &[(&Sheet, Document)]) -> String {
+    fn text(self, documents: &[(&StudentSheet, Document)]) -> String {
         match self {
             Format::Markdown => to_markdown(documents),
             Format::Html => to_html(documents),
@@ -171,7 +171,7 @@ fn list(topics: &[&Family], as_json: bool) {
 }
 
 /// A sheet for each name, or a single sheet if there are no names.
-fn sheets(chosen: &[&Family], seed: u64, names: &[String]) -> Result<Vec<Sheet>, Failure> {
+fn sheets(chosen: &[&Family], seed: u64, names: &[String]) -> Result<Vec<StudentSheet>, Failure> {
     let count = chosen.len();
     if names.len() * count > PROBLEMS_MAX {
         return Err(Failure::invalid(format!(
@@ -184,6 +184,6 @@ fn sheets(chosen: &[&Family], seed: u64, names: &[String]) -> Result<Vec<Sheet>,
         _ => names.iter().map(|name| Some(name.as_str())).collect(),
     };
     let bar = progress(Some(students.len() as u64), "sheets");
-    let sheets = bar.wrap_iter(students.into_iter()).map(|it| Sheet::of(chosen, seed, it));
+    let sheets = bar.wrap_iter(students.into_iter()).map(|it| StudentSheet::of(chosen, seed, it));
     sheets.collect::<Result<_, _>>().map_err(Failure::invalid)
 }

@@ -43,7 +43,7 @@ use quorarium_core::catalog::find_protocol;
 use quorarium_core::lesson::course::{Outline, parts_of};
 use quorarium_core::lesson::exercise::links::exercise_address;
 use quorarium_core::lesson::path::LearningPath;
-use quorarium_core::lesson::player::Player;
+use quorarium_core::lesson::player::LessonPlayer;
 use quorarium_core::lesson::{Block, DecodeError, Lesson};
 use quorarium_core::picture::layouts::stage;
 use quorarium_core::scenario::diagnostic::Diagnostic;
@@ -317,7 +317,7 @@ pub async fn stills(name: &str, query: &str) -> Option<Stills> {
             in_english(|| (pages.stills)(lesson, part))
         }
         Needed::Part((lesson, _, part), ..) => {
-            in_english(|| Some(Stills::of(&Player::enter(lesson, part).ok()?.1)))
+            in_english(|| Some(Stills::of(&LessonPlayer::enter(lesson, part).ok()?.1)))
         }
         Needed::Course(..) | Needed::Path(..) | Needed::Exercise(_) => None,
     }

@@ -13,7 +13,7 @@ use std::sync::LazyLock;
 use quorarium_core::lesson::Lesson;
 use quorarium_core::lesson::collection::{File, assemble};
 use quorarium_core::lesson::passage::Kind;
-use quorarium_core::lesson::player::{Outcome, Player, ShownBlock, perform, statements};
+use quorarium_core::lesson::player::{LessonPlayer, Outcome, ShownBlock, perform, statements};
 use quorarium_core::lesson::prose::plain;
 use quorarium_core::lesson::reading::{Reading, Run};
 use quorarium_core::scenario::parse::parse_statement;
@@ -188,7 +188,8 @@ impl Learner {
         lesson: &Rc<Lesson>,
         part: usize,
     ) -> WebDriverResult<()> {
-        let (player, mut session) = Player::enter_on::<R>(lesson.clone(), part).expect("a part");
+        let (player, mut session) =
+            LessonPlayer::enter_on::<R>(lesson.clone(), part).expect("a part");
         let mut reading = Reading::new(player);
         assert!(reading.go_to(0, &mut session).is_none());
 
@@ -332,7 +333,7 @@ impl Learner {
     async fn press_buttons<'a>(
         self,
         page: &Page,
-        player: &Player,
+        player: &LessonPlayer,
         block: usize,
         solution: &'a str,
         session: &mut dyn Simulation,

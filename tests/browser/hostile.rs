@@ -5,7 +5,7 @@
 mod noise;
 
 use noise::{FRAME, HOSTILE, LINK, Noise, PLACES};
-use quorarium::web::embed::options::{Options, Subject, is_lesson};
+use quorarium::web::embed::options::{EmbedContent, Options, is_lesson};
 use quorarium_core::catalog::find_protocol;
 use quorarium_core::site::link::Link;
 use quorarium_core::site::link::route::Route;
@@ -59,7 +59,7 @@ fn is_wrong(fragment: &str) -> bool {
         }
         Route::Embed { name, query } if !is_lesson(&name) => {
             let (options, problems) = Options::parse(&name, &query);
-            let Subject::Lab { protocol, query } = options.subject else { return true };
+            let EmbedContent::Lab { protocol, query } = options.subject else { return true };
             !problems.is_empty()
                 || find_protocol(&protocol).is_none()
                 || !Link::parse(&query).1.is_empty()

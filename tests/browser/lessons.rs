@@ -1,7 +1,7 @@
 //! Lessons: one played by keyboard alone, every part of every one opened, and lessons of somebody else's.
 
 use quorarium_core::lesson::Block;
-use quorarium_core::lesson::player::Player;
+use quorarium_core::lesson::player::LessonPlayer;
 use quorarium_core::lesson::prose::{Inline, LinkTarget, Prose};
 use quorarium_core::tools::practice::families;
 use serde_json::{Value, json};
@@ -201,7 +201,7 @@ fn every_lesson_opens_in_the_state_that_the_player_computes() {
                 )
                 .await?;
                 page.settle().await?;
-                let (_, session) = Player::enter_any(lesson.clone(), at).expect("a part");
+                let (_, session) = LessonPlayer::enter_any(lesson.clone(), at).expect("a part");
                 assert_eq!(
                     page.fingerprint().await?,
                     format!("{:016x}", session.fingerprint()),

@@ -1,6 +1,6 @@
 //! A teacher's three first jobs, each from the start page and with real clicks.
 
-use quorarium_core::tools::practice::worksheet::{self, Document, Sheet};
+use quorarium_core::tools::practice::worksheet::{self, Document, StudentSheet};
 use serde_json::json;
 use thirtyfour::prelude::*;
 
@@ -114,7 +114,7 @@ fn the_browser_prints_the_sheets_of_the_command_line_and_nothing_else() {
     let Some(browser) = Browser::open() else { return };
     let topics = worksheet::topics(&["raft", "zab-sync"]).unwrap();
     let sheets = ["Student 1", "Student 2"].map(|it| {
-        Sheet::of(
+        StudentSheet::of(
             &quorarium_core::tools::practice::worksheet::choose(&topics, 7, 48151, false),
             48151,
             Some(it),

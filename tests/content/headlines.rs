@@ -2,7 +2,7 @@
 
 use quorarium_core::catalog;
 use quorarium_core::lesson::compile;
-use quorarium_core::lesson::player::{Pending, Player};
+use quorarium_core::lesson::player::{LessonPlayer, Pending};
 use quorarium_core::scenario::presets::{PRESETS, named};
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::open;
@@ -58,7 +58,7 @@ fn read_lab(text: &str, reached: &mut Reached) {
 fn read_lesson(path: &Path, reached: &mut Reached) {
     let lesson = Rc::new(compile::read(&fs::read_to_string(path).unwrap()).unwrap().lesson);
     for part in (0..lesson.parts.len()).filter(|part| !lesson.has_multi_raft(*part)) {
-        let (mut player, mut session) = Player::enter(lesson.clone(), part).unwrap();
+        let (mut player, mut session) = LessonPlayer::enter(lesson.clone(), part).unwrap();
         while player.pending() != Pending::Nothing {
             read(&mut session, reached);
             if player.pending() == Pending::Goals {

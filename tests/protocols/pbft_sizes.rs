@@ -3,7 +3,7 @@
 use crate::protocols::pbft::pbft;
 use crate::support::scenarios::run_inline;
 use crate::support::sweep;
-use quorarium_core::explain::stall::Subject;
+use quorarium_core::explain::stall::WaitSubject;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::sim::action::Action;
 use quorarium_engine::sim::swarm::{self, Failure, SwarmOptions};
@@ -57,7 +57,7 @@ fn one_replica_less_than_a_quorum_starts_no_view() {
 #[test]
 fn the_roll_call_counts_toward_the_larger_quorum() {
     let session = run_inline("cluster pbft 6; partition A B C | D E F; request x=1; run 50ms");
-    let why = session.why_not(Subject::Headline).unwrap();
+    let why = session.why_not(WaitSubject::Headline).unwrap();
     let count = why.roll_call.unwrap().count.unwrap();
 
     assert_eq!((count.known.len(), count.needed(), count.of), (3, 4, 6));

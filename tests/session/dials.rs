@@ -2,7 +2,7 @@
 
 use crate::support::scenarios::open_inline;
 use quorarium_core::catalog::entries;
-use quorarium_core::explain::stall::{Failures, StallWatch, Subject};
+use quorarium_core::explain::stall::{Failures, StallWatch, WaitSubject};
 use quorarium_core::session::Session;
 use quorarium_engine::protocol::dials::Dial;
 use quorarium_engine::protocol::time::Micros;
@@ -164,7 +164,7 @@ fn failed_attempts_get_one_headline_and_their_cause() {
     ] {
         let mut session = dragged(protocol, 7, &[dial]);
         assert_eq!(first_failures(&mut session).expect(protocol).headline, headline);
-        let why = session.why_not(Subject::Cluster).unwrap().to_string();
+        let why = session.why_not(WaitSubject::Cluster).unwrap().to_string();
         assert!(why.starts_with(cause), "{protocol}, {dial:?}: {why}");
     }
 }
@@ -185,6 +185,6 @@ fn a_failover_a_missing_quorum_and_a_chosen_value_are_not_failed_attempts() {
 fn loss_alone_is_the_cause_of_a_leader_that_does_not_last() {
     let session =
         open_inline("cluster zab 5; seed 7; run until leader != none; set loss 50%; run 3s");
-    let why = session.why_not(Subject::Cluster).unwrap().to_string();
+    let why = session.why_not(WaitSubject::Cluster).unwrap().to_string();
     assert!(why.starts_with("The network loses 50% of the messages. No leader lasts"), "{why}");
 }

@@ -2,7 +2,7 @@
 
 use crate::support::scenarios::open;
 use quorarium_core::scenario::drawing::PictureKind;
-use quorarium_core::scenario::picture_parts::Part;
+use quorarium_core::scenario::picture_parts::PicturePart;
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_core::story::figure_form::examples::EXAMPLES;
 use quorarium_core::story::figure_form::{Field, PictureForm};
@@ -173,8 +173,8 @@ fn a_rejected_entry_leaves_the_others_working_and_applies_once_it_can() {
 fn the_form_rewrites_only_the_lines_of_its_fields() {
     let story = "note One.\ntimeout A # Go\nnote Two.\npicture full\n";
     let mut form = form_of(&format!("cluster raft 3\ngroup West C\nname c7=Ann\n{story}"));
-    form.enter(Field::Part(Part::Clients), "off");
-    form.enter(Field::Part(Part::Terms), "on");
+    form.enter(Field::Part(PicturePart::Clients), "off");
+    form.enter(Field::Part(PicturePart::Terms), "on");
     form.enter(name("A"), "the first");
     form.enter(Field::Group("A".to_string()), "West");
 

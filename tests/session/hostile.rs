@@ -4,7 +4,7 @@
 use crate::support::noise::{FRAME, HOSTILE, LINK, Noise, PLACES};
 use crate::support::sweep;
 use quorarium::web::embed::command::{EmbedCommand, Field, read};
-use quorarium::web::embed::options::{Options, Subject};
+use quorarium::web::embed::options::{EmbedContent, Options};
 use quorarium::web::embed::spec::Spec;
 use quorarium_core::scenario::parse::{parse, parse_statement};
 use quorarium_core::scenario::presets::PRESETS;
@@ -136,9 +136,9 @@ fn parameters_of_frames_are_read_or_refused() {
         assert!(problems.len() >= wrong, "{query:?}: {problems:?}");
         // What is not the frame's goes to the lab or to the lesson, whole.
         let rest = match &options.subject {
-            Subject::Lab { query, .. }
-            | Subject::Lesson { query, .. }
-            | Subject::Page { query, .. } => query,
+            EmbedContent::Lab { query, .. }
+            | EmbedContent::Lesson { query, .. }
+            | EmbedContent::Page { query, .. } => query,
         };
         let own =
             |pair: &str| FRAME[..5].iter().any(|(key, _)| pair.split('=').next() == Some(key));

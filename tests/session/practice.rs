@@ -11,7 +11,7 @@ mod zab;
 use crate::support::sweep;
 use quorarium_core::session::Session;
 use quorarium_core::session::reporting::runner::end_of_scenario;
-use quorarium_core::tools::practice::problem::{Figure, Part, Problem};
+use quorarium_core::tools::practice::problem::{Figure, Problem, Subquestion};
 use quorarium_core::tools::practice::{families, find_family};
 use quorarium_engine::protocol::digest::Digest;
 use std::collections::{BTreeMap, BTreeSet};
@@ -23,7 +23,7 @@ struct Examiner {
     /// The text of the right choice for each part. It gets the problem as a student sees it, without the answers.
     solve: fn(&Problem) -> Vec<String>,
     /// True if the session at the end of a part's "Show me" is in the state that the part's answer claims.
-    is_shown: fn(&Problem, &Part, &Session) -> bool,
+    is_shown: fn(&Problem, &Subquestion, &Session) -> bool,
     /// The digest of the first problems. A link names a problem by family and seed, so this must not change once released.
     digest: u64,
 }
@@ -92,7 +92,7 @@ fn check_digest(examiner: &Examiner) {
     assert!(digest == examiner.digest, "links show other problems now: the digest is {digest:#x}");
 }
 
-fn answer(part: &Part) -> &str {
+fn answer(part: &Subquestion) -> &str {
     &part.choices[part.answer]
 }
 
@@ -139,9 +139,9 @@ fn check_shape(problem: &Problem) {
 /// for all parts together, and for whole problems.
 fn check_guessing(family: &str, problems: &[Problem]) {
     let mut kinds: BTreeMap<String, Vec<(String, f64)>> = BTreeMap::new();
-    let position: fn(&Part) -> String = |part| part.answer.to_string();
-    let text: fn(&Part) -> String = |part| answer(part).to_string();
-    let chance = |part: &Part| 1.0 / part.choices.len() as f64;
+    let position: fn(&Subquestion) -> String = |part| part.answer.to_string();
+    let text: fn(&Subquestion) -> String = |part| answer(part).to_string();
+    let chance = |part: &Subquestion| 1.0 / part.choices.len() as f64;
     for (by, guess) in [("position", position), ("text", text)] {
         for Problem { parts, .. } in problems {
             for (part, number) in parts.iter().zip(1..) {

@@ -38,7 +38,7 @@ use quorarium_engine::protocol::inspect::{
 };
 use quorarium_engine::protocol::leadership::Leadership;
 use quorarium_engine::protocol::options::OptionValue;
-use quorarium_engine::protocol::profile::{Messages, Picture, Workload};
+use quorarium_engine::protocol::profile::{LabPicture, Messages, Workload};
 use quorarium_engine::protocol::quorum_sizes::QuorumSizes;
 use quorarium_engine::protocol::service::{Payload, Program};
 use quorarium_engine::protocol::time::Micros;
@@ -73,7 +73,7 @@ pub struct Scene {
     /// The protocol's own wording of labels and captions.
     pub words: &'static Words,
     /// The picture that the protocol asks for.
-    pub picture: Picture,
+    pub picture: LabPicture,
     /// The sizes of the cluster's quorums.
     pub quorums: QuorumSizes,
     /// The step.

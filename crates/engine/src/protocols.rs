@@ -32,7 +32,7 @@ pub mod pbft;
 use crate::protocol::about::About;
 use crate::protocol::erased::{AnyProtocol, Erased};
 use crate::protocol::lies::Field;
-use crate::protocol::profile::{Picture, Profile, Workload};
+use crate::protocol::profile::{LabPicture, Profile, Workload};
 use crate::protocol::questions::Questions;
 use crate::protocol::theorems::Theorems;
 use crate::protocol::theory::Theory;
@@ -53,7 +53,7 @@ pub struct ProtocolEntry {
     /// The protocol that it runs on, if it is a service.
     pub on: Option<&'static str>,
     lab_size: u8,
-    picture: Picture,
+    picture: LabPicture,
     has_components: bool,
     /// Its code, if that is part of the program.
     built_in: Option<&'static dyn AnyProtocol>,
@@ -94,7 +94,7 @@ impl ProtocolEntry {
             leads: true,
             on,
             lab_size: 5,
-            picture: Picture::Ring,
+            picture: LabPicture::Ring,
             has_components: false,
             built_in,
             fetched: OnceLock::new(),
@@ -117,7 +117,7 @@ impl ProtocolEntry {
             leads: true,
             on: None,
             lab_size: 5,
-            picture: Picture::Ring,
+            picture: LabPicture::Ring,
             has_components: false,
             built_in: None,
             fetched,
@@ -133,7 +133,7 @@ impl ProtocolEntry {
     }
 
     /// The picture in its lab.
-    pub fn picture(&self) -> Picture {
+    pub fn picture(&self) -> LabPicture {
         self.picture
     }
 

@@ -5,7 +5,7 @@ use crate::cli::first_screens::draws_subject;
 use quorarium_core::assets::live::style_sheets;
 use quorarium_core::lesson::Lesson;
 use quorarium_core::lesson::passage::Kind;
-use quorarium_core::lesson::player::{PlayError, Player};
+use quorarium_core::lesson::player::{LessonPlayer, PlayError};
 use quorarium_core::lesson::reading::{Heading, Reading, Run};
 use quorarium_core::picture::charts::multi_raft::{Moment, still};
 use quorarium_core::picture::markup::stylesheet::{Theme, stylesheet};
@@ -65,7 +65,7 @@ pub fn json(lesson: Rc<Lesson>) -> Result<Value, String> {
 }
 
 fn enter<R: Run>(lesson: &Rc<Lesson>) -> Result<(Reading, R), PlayError> {
-    let (player, mut run) = Player::enter_on(lesson.clone(), 0)?;
+    let (player, mut run) = LessonPlayer::enter_on(lesson.clone(), 0)?;
     let mut reading = Reading::new(player);
     let run = reading.go_to(0, &mut run).unwrap_or(run);
     Ok((reading, run))

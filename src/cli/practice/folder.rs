@@ -3,17 +3,17 @@
 use super::{Format, students};
 use crate::cli::output::{self, say};
 use crate::cli::{Failure, folder};
-use quorarium_core::tools::practice::worksheet::{Document, Sheet};
+use quorarium_core::tools::practice::worksheet::{Document, StudentSheet};
 use quorarium_engine::wording::plural;
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The sheets, by the names of their files without an extension.
-type Quiz<'s> = BTreeMap<String, &'s Sheet>;
+type Quiz<'s> = BTreeMap<String, &'s StudentSheet>;
 
 pub(super) fn save(
-    sheets: &[Sheet],
+    sheets: &[StudentSheet],
     kinds: &[Document],
     format: Format,
     out: &Path,

@@ -80,7 +80,7 @@ impl Theme {
 
 /// The content of an embed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Subject {
+pub enum EmbedContent {
     /// A lab.
     Lab {
         /// The protocol's name, which has not been validated.
@@ -104,22 +104,22 @@ pub enum Subject {
     },
 }
 
-impl Subject {
+impl EmbedContent {
     /// The page that shows the same content outside of an embed.
     pub fn route(&self) -> Route {
         match self.clone() {
-            Subject::Lab { protocol, query } => Route::Lab { protocol, query },
-            Subject::Lesson { lesson, query } => Route::Learn { lesson, query },
-            Subject::Page { .. } => Route::parse(&self.address()),
+            EmbedContent::Lab { protocol, query } => Route::Lab { protocol, query },
+            EmbedContent::Lesson { lesson, query } => Route::Learn { lesson, query },
+            EmbedContent::Page { .. } => Route::parse(&self.address()),
         }
     }
 
     /// The URL fragment of that page, including the `#`.
     pub fn address(&self) -> String {
         let (path, query) = match self {
-            Subject::Lab { protocol, query } => (format!("lab/{protocol}"), query),
-            Subject::Lesson { lesson, query } => (format!("{LESSONS}/{lesson}"), query),
-            Subject::Page { path, query } => (path.clone(), query),
+            EmbedContent::Lab { protocol, query } => (format!("lab/{protocol}"), query),
+            EmbedContent::Lesson { lesson, query } => (format!("{LESSONS}/{lesson}"), query),
+            EmbedContent::Page { path, query } => (path.clone(), query),
         };
         Query::parse(query).address(&format!("#/{}", path.trim_end_matches('/')))
     }
@@ -128,7 +128,7 @@ impl Subject {
 /// All options of an embed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Options {
-    pub subject: Subject,
+    pub subject: EmbedContent,
     /// The panels to show next to the stage.
     pub panels: Vec<Panel>,
     pub controls: Controls,
@@ -145,7 +145,7 @@ impl Options {
     pub fn parse(name: &str, query: &str) -> (Options, Vec<String>) {
         let mut problems = Vec::new();
         let mut options = Options {
-            subject: Subject::Lab { protocol: String::new(), query: String::new() },
+            subject: EmbedContent::Lab { protocol: String::new(), query: String::new() },
             panels: Panel::DEFAULT.to_vec(),
             controls: Controls::default(),
             has_faults: true,
@@ -219,7 +219,7 @@ impl Options {
     /// The lab URL to open, or `None` if the content is not a lab or has no parameters.
     pub fn moment(&self) -> Option<String> {
         match &self.subject {
-            Subject::Lab { protocol, query } if !query.is_empty() => {
+            EmbedContent::Lab { protocol, query } if !query.is_empty() => {
                 Some(format!("#/lab/{protocol}?{query}"))
             }
             _ => None,
@@ -228,7 +228,7 @@ impl Options {
 
     /// True if the URL itself contains the compressed scenario.
     pub fn is_packed(&self) -> bool {
-        matches!(&self.subject, Subject::Lab { query, .. } if Query::parse(query).get("s").is_some())
+        matches!(&self.subject, EmbedContent::Lab { query, .. } if Query::parse(query).get("s").is_some())
     }
 
     /// The URL of an embed with the same options but other content. `name` is the path after `#/embed/`.
@@ -302,24 +302,25 @@ pub fn is_lesson(name: &str) -> bool {
     name.split('/').next() == Some(LESSONS)
 }
 
-fn subject(name: &str, rest: Query) -> Subject {
+fn subject(name: &str, rest: Query) -> EmbedContent {
     let (first, more) = name.split_once('/').unwrap_or((name, ""));
     let is_page = |path: &str| Route::parse(path).is_playable();
     if is_lesson(name) {
-        return Subject::Lesson { lesson: more.to_string(), query: rest.to_string() };
+        return EmbedContent::Lesson { lesson: more.to_string(), query: rest.to_string() };
     }
     if is_page(name) {
-        return Subject::Page { path: name.to_string(), query: rest.to_string() };
+        return EmbedContent::Page { path: name.to_string(), query: rest.to_string() };
     }
     // In a lab and in Multi-Raft, the rest of the name is a scenario.
     let scenario = if more.is_empty() { String::new() } else { format!("scenario={more}") };
     let (first, query) = (first.to_string(), Query::parse(&scenario).and(rest).to_string());
     match is_page(&first) {
-        true => Subject::Page { path: first, query },
-        false if let Some(lab) = ReadyLab::named(&first) => {
-            Subject::Lab { protocol: lab.service.to_string(), query: format!("{first}=1&{query}") }
-        }
-        false => Subject::Lab { protocol: first, query },
+        true => EmbedContent::Page { path: first, query },
+        false if let Some(lab) = ReadyLab::named(&first) => EmbedContent::Lab {
+            protocol: lab.service.to_string(),
+            query: format!("{first}=1&{query}"),
+        },
+        false => EmbedContent::Lab { protocol: first, query },
     }
 }
 
@@ -350,8 +351,8 @@ fn names<T>(all: &[(T, &str)], last: &str) -> String {
 mod tests {
     use super::*;
 
-    fn lab(protocol: &str, query: &str) -> Subject {
-        Subject::Lab { protocol: protocol.to_string(), query: query.to_string() }
+    fn lab(protocol: &str, query: &str) -> EmbedContent {
+        EmbedContent::Lab { protocol: protocol.to_string(), query: query.to_string() }
     }
 
     #[test]
@@ -374,7 +375,8 @@ mod tests {
         let (none, _) = Options::parse("zab", "panels=none");
         assert!(none.panels.is_empty());
         let (lesson, _) = Options::parse("learn/raft-roles/2", "controls=none");
-        let about = Subject::Lesson { lesson: "raft-roles/2".to_string(), query: String::new() };
+        let about =
+            EmbedContent::Lesson { lesson: "raft-roles/2".to_string(), query: String::new() };
         assert_eq!(lesson.subject, about);
     }
 
@@ -388,7 +390,7 @@ mod tests {
             ("practice/raft-election", "practice/raft-election", "k=3"),
             ("find/adversary", "find/adversary", "k=3"),
         ] {
-            let page = Subject::Page { path: path.into(), query: query.into() };
+            let page = EmbedContent::Page { path: path.into(), query: query.into() };
             assert_eq!(Options::parse(name, "faults=off&k=3").0.subject, page);
         }
     }

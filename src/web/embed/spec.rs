@@ -1,6 +1,6 @@
 //! An author's choice of content, size and options for an embed, and its addresses.
 
-use super::options::{Controls, Options, Panel, Subject, is_lesson};
+use super::options::{Controls, EmbedContent, Options, Panel, is_lesson};
 use quorarium_core::site::link::figure::RestingStop;
 use quorarium_core::site::link::{Kind, Query, quotable};
 use quorarium_core::text::language::{ENGLISH, LANGUAGES};
@@ -161,9 +161,9 @@ impl Spec {
     pub fn outside(&self) -> String {
         let (path, query) =
             match Options::parse(&self.name, &self.moment_query().to_string()).0.subject {
-                Subject::Lab { protocol, query } => (format!("lab/{protocol}"), query),
-                Subject::Lesson { query, .. } => (self.name.clone(), query),
-                Subject::Page { path, query } => (path, query),
+                EmbedContent::Lab { protocol, query } => (format!("lab/{protocol}"), query),
+                EmbedContent::Lesson { query, .. } => (self.name.clone(), query),
+                EmbedContent::Page { path, query } => (path, query),
             };
         Query::parse(&query).address(&format!("#/{path}"))
     }

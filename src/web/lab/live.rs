@@ -17,7 +17,7 @@ use super::view::pointer::{self, Pointed, Pointer};
 use super::view::rule_source::{self, Sources};
 use super::view::scrolling::Scrolling;
 use super::view::tags::Tag;
-use super::view::turns::Part;
+use super::view::turns::Region;
 use super::view::{client_history, console, dialogs, reader, run_views, touch};
 use crate::web::action::{Panel, Sheet, UiAction};
 use crate::web::browser::lazy::{Lazy, NOT_LOADED, SUBJECTS};
@@ -501,7 +501,7 @@ impl Playable for LiveLab {
             false => self.drawing.turns.redraw_all(),
         }
         if state.shows_history()
-            && self.drawing.turns.is_due(Part::Timeline)
+            && self.drawing.turns.is_due(Region::Timeline)
             && let Some(update) = handle.load(client_history::CODE)
         {
             update(&mut self.drawing.history, state, self.appearance.history);
@@ -525,10 +525,10 @@ impl Playable for LiveLab {
         if self.drawing.has_other_room(state, has_views, state.view_options.is_presenting) {
             self.handle.update_if(LiveLab::measure);
         }
-        if self.drawing.turns.is_due(Part::Timeline) {
+        if self.drawing.turns.is_due(Region::Timeline) {
             self.drawing.views.place();
         }
-        if self.drawing.turns.is_due(Part::Panel) {
+        if self.drawing.turns.is_due(Region::Panel) {
             self.scrolling.follow(state, &self.drawing.views.reasons);
         }
         console::code(&self.handle).iter().for_each(|console| (console.after_render)(state));

@@ -12,7 +12,7 @@ use super::tools::ask::job::Searching;
 use super::tools::ask::panel as ask;
 use super::tools::story;
 use super::view::toolbar::toolbar;
-use super::view::turns::Part;
+use super::view::turns::Region;
 use super::view::{cut_label, dialogs, run_views};
 use crate::web::action::UiAction;
 use crate::web::browser::lazy::NOT_LOADED;
@@ -154,13 +154,13 @@ impl LabPage {
         let (LiveLab { state, handle, .. }, parts) = (&self.lab, self.lab.parts());
         if let Some((tab, code)) = state.view_options.shown_story().zip(handle.loaded(story::CODE))
         {
-            return parts.in_turn(Part::Panel, || (code.view)(state, tab, handle));
+            return parts.in_turn(Region::Panel, || (code.view)(state, tab, handle));
         }
 
         let is_shown = state.view_options.shows_ask() && handle.loaded(run_views::CODE).is_some();
         match handle.loaded(ask::CODE).filter(|_| is_shown) {
             Some(code) => {
-                parts.in_turn(Part::Panel, || (code.view)(&self.lab, self.searching.as_ref()))
+                parts.in_turn(Region::Panel, || (code.view)(&self.lab, self.searching.as_ref()))
             }
             None => parts.panel(),
         }
@@ -180,7 +180,7 @@ impl Playable for LabPage {
         let (state, parts) = (&self.lab.state, self.lab.parts());
         html! {
             <>
-                { parts.in_turn(Part::Header, || header(Some(toolbar(state)), state.view_options.sheet)) }
+                { parts.in_turn(Region::Header, || header(Some(toolbar(state)), state.view_options.sheet)) }
                 { parts.notices() }
                 { parts.chosen_view() }
                 { self.panel() }
@@ -314,7 +314,7 @@ impl Playable for LabPage {
         self.lab.after_render();
         let LiveLab { state, handle, drawing, .. } = &self.lab;
         let is_shown = handle.loaded(story::CODE).and(state.view_options.shown_story()).is_some();
-        if is_shown && drawing.turns.is_due(Part::Panel) {
+        if is_shown && drawing.turns.is_due(Region::Panel) {
             state.story.after_render();
         }
     }

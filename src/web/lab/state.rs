@@ -74,7 +74,7 @@ use quorarium_engine::protocol::time::Micros;
 use quorarium_engine::sim::event::EventKind;
 use quorarium_engine::sim::history::HistoryPoint;
 use quorarium_engine::translation::{lookup, tr};
-use reader::Reader;
+use reader::StoryReader;
 use recording::READ_ONLY;
 use run::LabRun;
 use sharing::Sharing;
@@ -97,7 +97,7 @@ pub struct LabState {
     /// The state of the Story panel.
     pub story: Story,
     /// The position in the run's story.
-    pub(crate) reader: Reader,
+    pub(crate) reader: StoryReader,
     /// Whether the reader has left the script of a story or a lesson.
     pub(crate) excursion: Excursion,
     pub(crate) hands_on: HandsOn,
@@ -171,7 +171,7 @@ impl LabState {
             view_options: ViewOptions::new(),
             sharing: Sharing::default(),
             story: Story::default(),
-            reader: Reader::default(),
+            reader: StoryReader::default(),
             excursion: Excursion::OnScript,
             hands_on: HandsOn::default(),
             refusal: String::new(),
@@ -538,7 +538,7 @@ impl LabState {
         self.view_options.forget_targets();
         self.view_options.is_at_history = None;
         self.fresh = None;
-        self.reader = Reader::default();
+        self.reader = StoryReader::default();
         self.excursion = Excursion::OnScript;
         self.console.forget_run();
         self.ask.is_stale = true;

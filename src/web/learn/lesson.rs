@@ -28,7 +28,7 @@ use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::root::Root;
 use crate::web::widgets::transport::play_button;
 use glide::Glide;
-use quorarium_core::lesson::player::{Pending, Player};
+use quorarium_core::lesson::player::{LessonPlayer, Pending};
 use quorarium_core::lesson::reading::Reading;
 use quorarium_core::lesson::solution::Solution;
 use quorarium_core::lesson::{Control, Detail};
@@ -77,7 +77,7 @@ pub fn page(
     let (reading, mut state) = match from_lab {
         Some(left) => left,
         None => {
-            let (reader, session) = Player::enter(lesson.clone(), at).map_err(|wrong| {
+            let (reader, session) = LessonPlayer::enter(lesson.clone(), at).map_err(|wrong| {
                 tr!("Couldn't open this part: {why}.", why = wrong.error.message)
             })?;
             (Reading::new(reader), LabState::new(session))

@@ -14,7 +14,7 @@ use crate::web::player::page::Page;
 use crate::web::player::{Caption, Playable, built_around, player};
 use crate::web::widgets::still_buttons::Stills;
 use quorarium_core::lesson::Lesson;
-use quorarium_core::lesson::player::{Player, perform};
+use quorarium_core::lesson::player::{LessonPlayer, perform};
 use quorarium_core::lesson::reading::Reading;
 use quorarium_core::lesson::solution::Solution;
 use quorarium_core::picture::charts::multi_raft::actions::{self, Action};
@@ -50,7 +50,7 @@ lazy!(CODE: MultiRaftLessons, fleet_lesson_after_scenarios, multi_raft::STYLE, M
 const GRADE: Grader = Solution::grade::<MultiRaftSession>;
 
 fn draw(page: &Page, query: &str, (lesson, source, at): PartOf) -> Result<Html, String> {
-    let (reader, mut session) = Player::enter_on::<MultiRaftSession>(lesson, at)
+    let (reader, mut session) = LessonPlayer::enter_on::<MultiRaftSession>(lesson, at)
         .map_err(|wrong| tr!("Couldn't open this part: {why}.", why = wrong.error.message))?;
     let mut reading = Reading::new(reader);
     let linked = Query::parse(query).parsed("stop").map(|number| reading.linked(number));
@@ -62,7 +62,7 @@ fn draw(page: &Page, query: &str, (lesson, source, at): PartOf) -> Result<Html, 
 }
 
 fn stills(lesson: Rc<Lesson>, part: usize) -> Option<Stills> {
-    let (player, session) = Player::enter_on::<MultiRaftSession>(lesson, part).ok()?;
+    let (player, session) = LessonPlayer::enter_on::<MultiRaftSession>(lesson, part).ok()?;
     let moment =
         Moment { marked: player.range(), ..Moment::new(&session, session.multi_raft().now()) };
     let picture = still::picture(&moment, COLUMN, &stylesheet(Theme::Auto));

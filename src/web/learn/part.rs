@@ -13,7 +13,7 @@ use crate::web::player::page::{Destination, Page};
 use crate::web::present::visit_presenting;
 use crate::web::storage::progress;
 use quorarium_core::lesson::passage::Kind;
-use quorarium_core::lesson::player::{Pending, Player};
+use quorarium_core::lesson::player::{LessonPlayer, Pending};
 use quorarium_core::lesson::progress::Progress;
 use quorarium_core::lesson::prose::LinkTarget;
 use quorarium_core::lesson::reading::Reading;
@@ -368,7 +368,7 @@ impl LessonPart {
 }
 
 /// The statements of one of a goal's buttons.
-pub(super) fn button(player: &Player, block: usize, button: usize) -> &str {
+pub(super) fn button(player: &LessonPlayer, block: usize, button: usize) -> &str {
     let goal = player.goals().find(|(at, _)| *at == block);
     goal.and_then(|(_, goal)| goal.task.buttons.get(button))
         .map_or("", |(_, statements)| statements)

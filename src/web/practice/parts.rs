@@ -7,7 +7,7 @@ use crate::web::icons;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::measured::Measured;
 use quorarium_core::explain::sources::source_name;
-use quorarium_core::tools::practice::problem::{Figure, LogRow, Part, Problem};
+use quorarium_core::tools::practice::problem::{Figure, LogRow, Problem, Subquestion};
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 
@@ -58,7 +58,7 @@ impl Sheet<'_> {
     fn below_figure(&self) -> Html {
         let parts = &self.problem.parts;
         let is_short = parts.iter().all(|part| part.label.chars().count() <= SHORT_LABEL);
-        let part = |(index, part): (usize, &Part)| {
+        let part = |(index, part): (usize, &Subquestion)| {
             self.part(
                 index,
                 html! { if is_short { <b class="name">{ &part.label }</b> } },
@@ -109,7 +109,7 @@ impl Sheet<'_> {
     }
 }
 
-fn choices(index: usize, part: &Part, chosen: Option<usize>) -> Html {
+fn choices(index: usize, part: &Subquestion, chosen: Option<usize>) -> Html {
     let choice = |(choice, text): (usize, &String)| {
         html! {
             <label class="pick">
@@ -121,7 +121,7 @@ fn choices(index: usize, part: &Part, chosen: Option<usize>) -> Html {
     html! { <div class="picks">{ for part.choices.iter().enumerate().map(choice) }</div> }
 }
 
-fn marking(part: &Part, choice: usize) -> Html {
+fn marking(part: &Subquestion, choice: usize) -> Html {
     let is_right = choice == part.answer;
     let said = match &*part.choices[choice] {
         it if it == tr!("Yes") => tr!("You said yes").to_string(),
@@ -136,7 +136,7 @@ fn marking(part: &Part, choice: usize) -> Html {
     }
 }
 
-fn explanation(part: &Part) -> Html {
+fn explanation(part: &Subquestion) -> Html {
     let reason = &part.reason;
     html! {
         <>

@@ -7,7 +7,7 @@ use crate::web::widgets::field::unsent;
 use crate::web::widgets::icon::icon;
 use crate::web::{dom_events, icons};
 use quorarium_core::scenario::drawing::PictureKind;
-use quorarium_core::scenario::picture_parts::Part;
+use quorarium_core::scenario::picture_parts::PicturePart;
 use quorarium_core::story::figure_form::{Field, PictureForm, Row};
 use quorarium_engine::translation::tr;
 use web_sys::HtmlInputElement;
@@ -27,7 +27,7 @@ pub fn fields(form: &PictureForm, editor: String, edited: &Callback<Entry>) -> H
     let fields = Fields { form, edited };
     let is_plain = form.choice.kind == PictureKind::Plain;
     let kinds = &PictureKind::ALL[..PictureKind::History as usize];
-    let part = |&(part, name): &(Part, &'static str)| {
+    let part = |&(part, name): &(PicturePart, &'static str)| {
         let switch = checkbox(name, form.choice.parts.has(part), fields.change(Field::Part(part)));
         html! { <>{ switch }{ fields.problem(&Field::Part(part)) }</> }
     };
@@ -47,7 +47,7 @@ pub fn fields(form: &PictureForm, editor: String, edited: &Callback<Entry>) -> H
                 <a class="aside" href={editor}>{ tr!("Open the story editor") }</a>
             </div>
             <>{ for form.rows.iter().filter(|_| is_plain).map(|row| fields.row(row)) }</>
-            if is_plain { <div class="wide parts">{ for Part::NAMED.iter().filter(|(part, _)| form.offers(*part)).map(part) }</div> }
+            if is_plain { <div class="wide parts">{ for PicturePart::NAMED.iter().filter(|(part, _)| form.offers(*part)).map(part) }</div> }
         </fieldset>
     }
 }

@@ -2,7 +2,7 @@
 
 use super::content::telling_step;
 use crate::web::browser::lazy::load_protocols;
-use crate::web::embed::options::{Options, Subject};
+use crate::web::embed::options::{EmbedContent, Options};
 use crate::web::embed::spec::Spec;
 use crate::web::lab::live::links::text_of;
 use crate::web::lab::state::reader::moves::rest_at;
@@ -45,11 +45,11 @@ pub(super) async fn preview(spec: &Spec) -> Option<Preview> {
     let address = spec.frame();
     let (_, query) = address.split_once('?').unwrap_or_default();
     let (protocol, query) = match Options::parse(&spec.name, query).0.subject {
-        Subject::Lesson { lesson, query } => {
+        EmbedContent::Lesson { lesson, query } => {
             return learn::stills(&lesson, &query).await.map(plain);
         }
-        page @ Subject::Page { .. } => return of_page(&page.route()).await.map(plain),
-        Subject::Lab { protocol, query } => (protocol, query),
+        page @ EmbedContent::Page { .. } => return of_page(&page.route()).await.map(plain),
+        EmbedContent::Lab { protocol, query } => (protocol, query),
     };
     stage::fetch(find_protocol(&protocol)?).await.ok()?;
     let mut parameters = Query::parse(&query);

@@ -3,7 +3,7 @@
 use super::WORKSHEETS;
 use crate::class_list;
 use quorarium_core::site::link::{Query, quotable};
-use quorarium_core::tools::practice::worksheet::{self, LONG_SEEDS, Sheet};
+use quorarium_core::tools::practice::worksheet::{self, LONG_SEEDS, StudentSheet};
 use quorarium_core::tools::practice::{Family, Group, families};
 use quorarium_engine::translation::{in_english, tr};
 use std::cell::RefCell;
@@ -164,11 +164,11 @@ impl Choices {
     }
 
     /// The sheet at this index. Like the command line's, it is in English.
-    pub fn sheet(&self, index: usize) -> Result<Sheet, String> {
+    pub fn sheet(&self, index: usize) -> Result<StudentSheet, String> {
         let numbered = (self.students > 1).then(|| worksheet::numbered_student(index + 1));
         let student = self.names.get(index).cloned().or(numbered);
-        let sheet = in_english(|| Sheet::of(&self.chosen(), self.seed, student.as_deref()))?;
-        Ok(Sheet { each_group: self.each_group, ..sheet })
+        let sheet = in_english(|| StudentSheet::of(&self.chosen(), self.seed, student.as_deref()))?;
+        Ok(StudentSheet { each_group: self.each_group, ..sheet })
     }
 
     /// The choices that differ from the defaults, without the seed. A whole group goes by its own id.

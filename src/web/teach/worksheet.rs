@@ -23,7 +23,9 @@ use quorarium_core::catalog::find_protocol;
 use quorarium_core::site::link::Query;
 use quorarium_core::text::language::ENGLISH;
 use quorarium_core::tools::practice::Group;
-use quorarium_core::tools::practice::worksheet::{self, Document, LONG_SEEDS, Sheet, to_articles};
+use quorarium_core::tools::practice::worksheet::{
+    self, Document, LONG_SEEDS, StudentSheet, to_articles,
+};
 use quorarium_engine::translation::{lookup, tr};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -62,7 +64,7 @@ struct Worksheets {
     list_report: Result<Vec<String>, String>,
     /// Counts the changes to the choices, so that work for earlier choices stops.
     revision: u32,
-    sheets: Vec<Sheet>,
+    sheets: Vec<StudentSheet>,
     problem: Option<String>,
     tab: usize,
     /// The HTML of the last complete set of sheets. It stays on the screen while the next set is generated.

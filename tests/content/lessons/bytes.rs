@@ -6,7 +6,7 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use quorarium_core::lesson::compile::read;
-use quorarium_core::lesson::player::{Pending, Player};
+use quorarium_core::lesson::player::{LessonPlayer, Pending};
 use quorarium_core::lesson::prose::{Inline, Prose};
 use quorarium_core::lesson::{Block, DecodeError, Lesson};
 use std::rc::Rc;
@@ -76,7 +76,7 @@ fn edited(text: &str, edits: &[(Index, usize, &str)]) -> String {
 /// Enters a part and presses on to its end.
 fn play(lesson: Lesson, part: Index) {
     let part = part.index(lesson.parts.len());
-    let Ok((mut player, mut session)) = Player::enter(Rc::new(lesson), part) else { return };
+    let Ok((mut player, mut session)) = LessonPlayer::enter(Rc::new(lesson), part) else { return };
     while let Pending::Moves(_) | Pending::Question(_) = player.pending() {
         player.choose(0);
         if player.go_on(&mut session).is_err() {

@@ -6,7 +6,7 @@ use quorarium_core::explain::stall::Writer;
 use quorarium_core::lesson::check::check;
 use quorarium_core::lesson::collection::assemble;
 use quorarium_core::lesson::course::{CHALLENGES, Challenge, lessons};
-use quorarium_core::lesson::player::{Player, perform, statements};
+use quorarium_core::lesson::player::{LessonPlayer, perform, statements};
 use quorarium_core::lesson::{Block, Control, Do, Lesson};
 use quorarium_core::scenario::parse::parse_statement;
 use quorarium_core::session::Session;
@@ -63,14 +63,15 @@ fn claim(challenge: &Challenge, suffix: &str) -> String {
 
 /// Some moves in a challenge, and the state that they lead to.
 struct Attempt {
-    player: Player,
+    player: LessonPlayer,
     run: Session,
     moves: Vec<String>,
 }
 
 impl Attempt {
     fn start(lesson: Lesson, challenge: &Challenge) -> Attempt {
-        let (mut player, mut run) = Player::enter(Rc::new(lesson), challenge.part - 1).unwrap();
+        let (mut player, mut run) =
+            LessonPlayer::enter(Rc::new(lesson), challenge.part - 1).unwrap();
         player.update_goals(&mut run);
         Attempt { player, run, moves: Vec::new() }
     }

@@ -4,7 +4,7 @@ use super::{COURSE, listed, source};
 use quorarium_core::lesson::collection::{File, assemble};
 use quorarium_core::lesson::compile::read;
 use quorarium_core::lesson::passage::Kind;
-use quorarium_core::lesson::player::{Player, perform};
+use quorarium_core::lesson::player::{LessonPlayer, perform};
 use quorarium_core::lesson::reading::Reading;
 use quorarium_core::picture::layouts::description::Description;
 use quorarium_core::picture::layouts::invitation::{is_on_links, notes};
@@ -209,7 +209,7 @@ fn a_lesson_names_the_move_and_keeps_it_out_of_its_run() {
     ];
     for (action, label) in labels {
         let lesson = Rc::new(source(&lesson(&format!("invite\n{action}"))).lesson);
-        let (player, mut session) = Player::enter(lesson, 0).unwrap();
+        let (player, mut session) = LessonPlayer::enter(lesson, 0).unwrap();
         let mut reading = Reading::new(player);
         assert_eq!(reading.invited_move(&session).unwrap().label, label);
 
@@ -239,7 +239,7 @@ fn an_overview_lets_its_reader_act_by_the_second_screen_and_then_at_least_at_eve
         let lesson = Rc::new(source.lesson.clone());
         let mut are_active = Vec::new();
         for part in 0..lesson.own_parts() {
-            let (player, mut session) = Player::enter(lesson.clone(), part).unwrap();
+            let (player, mut session) = LessonPlayer::enter(lesson.clone(), part).unwrap();
             let mut reading = Reading::new(player);
             for (index, passage) in lesson.passages(part).into_iter().enumerate() {
                 session = reading.go_to(index, &mut session).unwrap_or(session);

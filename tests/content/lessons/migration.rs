@@ -3,7 +3,7 @@
 use super::reader::{Reader, choices};
 use super::{COURSE, released_files, source};
 use quorarium_core::lesson::collection::assemble;
-use quorarium_core::lesson::player::{Goal, Pending, Player, Question, ShownBlock};
+use quorarium_core::lesson::player::{Goal, LessonPlayer, Pending, Question, ShownBlock};
 use quorarium_core::lesson::prose::plain;
 use quorarium_core::lesson::reading::Run;
 use quorarium_core::lesson::{Block, Lesson, Part};
@@ -22,7 +22,7 @@ struct Rewrite {
 impl Rewrite {
     /// Plays an old part, with a choice at one of its questions, and returns what a migration loses at each stop.
     fn losses<S: Run>(&self, part: usize, question: Option<usize>) -> Vec<String> {
-        let (mut player, mut run) = Player::enter_on::<S>(self.old.clone(), part).unwrap();
+        let (mut player, mut run) = LessonPlayer::enter_on::<S>(self.old.clone(), part).unwrap();
         let mut losses = Vec::new();
         loop {
             if question.map(Pending::Question) == Some(player.pending()) {
@@ -42,7 +42,7 @@ impl Rewrite {
         }
     }
 
-    fn loss<S: Run>(&self, player: &Player, run: &S) -> Option<String> {
+    fn loss<S: Run>(&self, player: &LessonPlayer, run: &S) -> Option<String> {
         let mut record = player.record(run);
         record.take(&|it| it.raw() == "none" && !self.lists_skipped);
         let place = format!("{}/{} at {record}", self.old.id, player.part() + 1);
@@ -50,7 +50,7 @@ impl Rewrite {
         let saved = record.to_string();
 
         let (mut resumed, mut script) =
-            Player::enter_on::<S>(self.new.clone(), player.part()).unwrap();
+            LessonPlayer::enter_on::<S>(self.new.clone(), player.part()).unwrap();
         let record = resumed.migrate(&record, S::from_text).unwrap_or(record);
         let text: String = record.parsed("run").unwrap();
         if !resumed.resume(&record, &mut script, &mut S::from_text(&text).unwrap()) {
@@ -91,7 +91,7 @@ struct Work {
 }
 
 impl Work {
-    fn of(player: &Player) -> Work {
+    fn of(player: &LessonPlayer) -> Work {
         let mut work = Work::default();
         for block in player.seen() {
             match block {

@@ -4,7 +4,7 @@ use super::{COURSE, OTHER, file, listed, source};
 use quorarium_core::lesson::collection::assemble;
 use quorarium_core::lesson::compile::read;
 use quorarium_core::lesson::overview::Kind;
-use quorarium_core::lesson::player::Player;
+use quorarium_core::lesson::player::LessonPlayer;
 use quorarium_core::lesson::prose::plain;
 use quorarium_core::lesson::{Detail, Lesson};
 use std::rc::Rc;
@@ -92,8 +92,8 @@ fn all_lessons_are_stops_with_short_captions() {
 fn a_stop_after_a_goal_waits_for_that_goal_and_write_continues_the_story() {
     let lesson = Rc::new(source(PLAIN).lesson);
     let stops = lesson.parts[0].numbered_stops();
-    let (mut player, mut session) = Player::enter(lesson, 0).unwrap();
-    let reached = |player: &Player| {
+    let (mut player, mut session) = LessonPlayer::enter(lesson, 0).unwrap();
+    let reached = |player: &LessonPlayer| {
         Vec::from_iter(stops.iter().filter(|it| player.has_reached(it)).map(|it| it.kind))
     };
     assert_eq!(reached(&player), [Kind::Caption, Kind::Goal]);

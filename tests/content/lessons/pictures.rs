@@ -1,7 +1,7 @@
 //! What a part's picture shows, and what a reader is told when a goal can no longer be reached.
 
 use super::{COURSE, source};
-use quorarium_core::lesson::player::{Pending, Player, perform, statements};
+use quorarium_core::lesson::player::{LessonPlayer, Pending, perform, statements};
 use quorarium_core::lesson::prose::plain;
 use quorarium_core::lesson::{Block, Lesson};
 use quorarium_core::picture::Frame;
@@ -13,17 +13,17 @@ use std::rc::Rc;
 
 const OWN: &str = include_str!("../../data/frozen/own-format5.md");
 
-fn enter(text: &str) -> (Player, Session) {
-    Player::enter(Rc::new(source(text).lesson), 0).unwrap()
+fn enter(text: &str) -> (LessonPlayer, Session) {
+    LessonPlayer::enter(Rc::new(source(text).lesson), 0).unwrap()
 }
 
-fn built_in(id: &str, part: usize) -> (Player, Session) {
+fn built_in(id: &str, part: usize) -> (LessonPlayer, Session) {
     let (_, source) = COURSE.lessons.iter().find(|(_, it)| it.lesson.id == id).unwrap();
-    Player::enter(Rc::new(source.lesson.clone()), part - 1).unwrap()
+    LessonPlayer::enter(Rc::new(source.lesson.clone()), part - 1).unwrap()
 }
 
 /// Performs statements, and returns the reason why the first goal is lost, if it is.
-fn lost_after(player: &mut Player, session: &mut Session, moves: &str) -> Option<String> {
+fn lost_after(player: &mut LessonPlayer, session: &mut Session, moves: &str) -> Option<String> {
     perform(session, moves).unwrap();
     player.update_goals(session);
     let (_, goal) = player.goals().next().unwrap();
@@ -80,7 +80,7 @@ fn every_built_in_lost_has_a_reason_and_never_holds_during_the_solution() {
     for (path, source) in COURSE.all() {
         let lesson = Rc::new(source.lesson.clone());
         for part in parts_that_can_be_lost(&lesson) {
-            let (mut player, mut session) = Player::enter(lesson.clone(), part).unwrap();
+            let (mut player, mut session) = LessonPlayer::enter(lesson.clone(), part).unwrap();
             while let Pending::Moves(_) | Pending::Question(_) = player.pending() {
                 player.go_on(&mut session).unwrap();
             }
@@ -135,7 +135,7 @@ const TWO_VIEWS: &str = "+++\nformat = 1\nid = \"views\"\ntitle = \"Views\"\nmin
 #[test]
 fn a_message_that_the_text_names_is_the_subject_until_the_run_moves_on() {
     let (mut player, mut session) = enter(TWO_VIEWS);
-    let subject = |player: &Player, session: &Session| {
+    let subject = |player: &LessonPlayer, session: &Session| {
         let mut scene = session.scene();
         player.emphasis().apply(&mut scene);
         scene.extras.message

@@ -1,7 +1,7 @@
 //! A lesson as its reader plays it, with wrong answers, detours and help.
 
 use super::{COURSE, OTHER, SMALL, source};
-use quorarium_core::lesson::player::{Goal, Outcome, Pending, Player, Question, ShownBlock};
+use quorarium_core::lesson::player::{Goal, LessonPlayer, Outcome, Pending, Question, ShownBlock};
 use quorarium_core::lesson::prose::{Inline, Prose, Text};
 use quorarium_core::lesson::{Block, Lesson};
 use quorarium_core::scenario::condition::Condition;
@@ -13,12 +13,12 @@ fn lesson() -> Rc<Lesson> {
     Rc::new(source(SMALL.1).lesson)
 }
 
-fn enter(part: usize) -> (Player, Session) {
-    Player::enter(lesson(), part).unwrap_or_else(|wrong| panic!("{wrong:?}"))
+fn enter(part: usize) -> (LessonPlayer, Session) {
+    LessonPlayer::enter(lesson(), part).unwrap_or_else(|wrong| panic!("{wrong:?}"))
 }
 
 /// The reader does something by hand, and the player looks what came of it.
-fn act(player: &mut Player, session: &mut Session, statement: &str) {
+fn act(player: &mut LessonPlayer, session: &mut Session, statement: &str) {
     session.perform(&parse_statement(statement).unwrap()).unwrap();
     player.update_goals(session);
 }
@@ -27,7 +27,7 @@ fn holds(session: &Session, condition: &str) -> bool {
     condition.parse::<Condition>().unwrap().holds(session.facts()).unwrap()
 }
 
-fn question(player: &Player) -> &Question {
+fn question(player: &LessonPlayer) -> &Question {
     let found = player.seen().iter().find_map(|seen| match seen {
         ShownBlock::Question(question) => Some(question),
         _ => None,
@@ -35,11 +35,11 @@ fn question(player: &Player) -> &Question {
     found.expect("a question is shown")
 }
 
-fn goals(player: &Player) -> Vec<&Goal> {
+fn goals(player: &LessonPlayer) -> Vec<&Goal> {
     player.goals().map(|(_, goal)| goal).collect()
 }
 
-fn reached(player: &Player) -> Vec<bool> {
+fn reached(player: &LessonPlayer) -> Vec<bool> {
     goals(player).iter().map(|goal| goal.is_reached).collect()
 }
 
@@ -53,7 +53,7 @@ fn words(text: &Text) -> String {
 }
 
 /// The paragraphs that are shown.
-fn read(player: &Player) -> Vec<String> {
+fn read(player: &LessonPlayer) -> Vec<String> {
     let prose = player.seen().iter().filter_map(|seen| match seen {
         ShownBlock::Plain(Block::Prose(prose)) => Some(prose),
         _ => None,
@@ -172,7 +172,7 @@ fn the_solution_reaches_each_goal_of_the_course_after_whatever_the_reader_did() 
     for (path, source) in &COURSE.lessons {
         let lesson = Rc::new(source.lesson.clone());
         for part in 0..lesson.parts.len() {
-            let (mut player, mut session) = Player::enter_any(lesson.clone(), part).unwrap();
+            let (mut player, mut session) = LessonPlayer::enter_any(lesson.clone(), part).unwrap();
             let session = &mut *session;
             while !matches!(player.pending(), Pending::Goals | Pending::Nothing) {
                 player.go_on(session).unwrap();
@@ -217,7 +217,7 @@ fn a_part_begins_where_the_script_of_the_one_before_ends() {
     act(&mut first, &mut session, "crash B");
     let (_, session) = enter(1);
     assert!(holds(&session, "leader = A and all.log.length = 1 and B.up = true"));
-    let missing = Player::enter(lesson(), 9);
+    let missing = LessonPlayer::enter(lesson(), 9);
     assert!(missing.is_ok_and(|(player, _)| player.seen().is_empty() && player.is_done()));
 }
 
@@ -233,7 +233,7 @@ fn a_part_looks_for_its_own_goals() {
     };
     let first = goal("One", "A", "```scenario\ncluster raft 3\ntimers manual\n```");
     let lesson = source(&format!("{front}{first}{}", goal("Two", "B", ""))).lesson;
-    let (mut player, mut session) = Player::enter(Rc::new(lesson), 1).unwrap();
+    let (mut player, mut session) = LessonPlayer::enter(Rc::new(lesson), 1).unwrap();
     assert_eq!(reached(&player), [false], "{:?}", player.wrong());
     act(&mut player, &mut session, "restart A");
     assert_eq!(reached(&player), [false]);

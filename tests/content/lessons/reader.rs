@@ -1,7 +1,7 @@
 //! Reads a part of a lesson as the page does, but without a browser.
 
 use quorarium_core::lesson::passage::Kind;
-use quorarium_core::lesson::player::{Player, Question, ShownBlock};
+use quorarium_core::lesson::player::{LessonPlayer, Question, ShownBlock};
 use quorarium_core::lesson::reading::{Reading, Run};
 use quorarium_core::lesson::{Lesson, Predict};
 use quorarium_core::site::link::Query;
@@ -15,7 +15,7 @@ pub fn meaning(question: &Predict) -> String {
 }
 
 /// The condition of each choice that the reader has made, by the meaning of its question.
-pub fn choices(player: &Player) -> BTreeMap<String, String> {
+pub fn choices(player: &LessonPlayer) -> BTreeMap<String, String> {
     let choice = |block: &ShownBlock| match block {
         ShownBlock::Question(Question { predict, chosen: Some(choice), .. }) => {
             Some((meaning(predict), predict.choices[*choice].holds.clone()))
@@ -33,7 +33,7 @@ pub struct Reader<R> {
 
 impl<R: Run> Reader<R> {
     pub fn open(lesson: &Rc<Lesson>, part: usize) -> Reader<R> {
-        let (player, run) = Player::enter_on(lesson.clone(), part).unwrap();
+        let (player, run) = LessonPlayer::enter_on(lesson.clone(), part).unwrap();
         let mut reader = Reader { reading: Reading::new(player), run };
         reader.go_to(0);
         reader

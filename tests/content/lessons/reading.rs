@@ -4,7 +4,7 @@ use super::reader::Reader;
 use super::{COURSE, released_files, source};
 use quorarium_core::lesson::collection::assemble;
 use quorarium_core::lesson::passage::{Kind, Passage};
-use quorarium_core::lesson::player::{Player, ShownBlock, perform};
+use quorarium_core::lesson::player::{LessonPlayer, ShownBlock, perform};
 use quorarium_core::lesson::progress::last_part::LastPart;
 use quorarium_core::lesson::prose::Prose;
 use quorarium_core::lesson::reading::{Heading, Reading, Run};
@@ -202,8 +202,8 @@ fn a_released_link_opens_the_passage_with_its_block() {
     for lesson in built_in().filter(|lesson| lesson.overview().is_some()) {
         for part in 0..lesson.own_parts() {
             let player = match lesson.has_multi_raft(part) {
-                true => Player::enter_on::<MultiRaftSession>(lesson.clone(), part).unwrap().0,
-                false => Player::enter(lesson.clone(), part).unwrap().0,
+                true => LessonPlayer::enter_on::<MultiRaftSession>(lesson.clone(), part).unwrap().0,
+                false => LessonPlayer::enter(lesson.clone(), part).unwrap().0,
             };
             let reading = Reading::new(player);
             for (number, stop) in (1..).zip(lesson.parts[part].numbered_stops()) {

@@ -3,7 +3,7 @@
 use super::{COURSE, source};
 use crate::support::sweep;
 use quorarium_core::lesson::Lesson;
-use quorarium_core::lesson::player::{Pending, Player, ShownBlock, perform};
+use quorarium_core::lesson::player::{LessonPlayer, Pending, ShownBlock, perform};
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_core::session::running::simulation::Simulation;
@@ -13,8 +13,9 @@ use std::rc::Rc;
 const OWN: &str = include_str!("../../data/frozen/own-format6.md");
 
 /// Returns what differs after a reload.
-fn reload(player: &Player, session: &Session) -> Option<&'static str> {
-    let (mut resumed, mut script) = Player::enter(player.lesson().clone(), player.part()).unwrap();
+fn reload(player: &LessonPlayer, session: &Session) -> Option<&'static str> {
+    let (mut resumed, mut script) =
+        LessonPlayer::enter(player.lesson().clone(), player.part()).unwrap();
     let mut run = open_scenario(&session.to_whole_scenario()).unwrap().session;
     assert!(resumed.resume(&player.record(session), &mut script, &mut run));
 
@@ -29,7 +30,7 @@ fn reload(player: &Player, session: &Session) -> Option<&'static str> {
 
 /// Plays a part with a detour before each stop, and reloads after each stop.
 fn play(lesson: Rc<Lesson>, part: usize) -> Vec<&'static str> {
-    let (mut player, mut session) = Player::enter(lesson, part).unwrap();
+    let (mut player, mut session) = LessonPlayer::enter(lesson, part).unwrap();
     let mut differences = Vec::new();
 
     while player.pending() != Pending::Nothing {
@@ -68,7 +69,7 @@ fn a_part_resumes_at_each_of_its_stops() {
 
 #[test]
 fn a_record_is_ignored_once_the_script_has_changed() {
-    let enter = |text: &str| Player::enter(Rc::new(source(text).lesson), 0).unwrap();
+    let enter = |text: &str| LessonPlayer::enter(Rc::new(source(text).lesson), 0).unwrap();
     let (mut player, mut run) = enter(OWN);
     player.go_on(&mut run).unwrap();
 
@@ -83,7 +84,7 @@ fn open(text: &str) -> Option<Session> {
     Some(open_scenario(text).ok()?.session)
 }
 
-fn with_run(player: &Player, run: &Session) -> Query {
+fn with_run(player: &LessonPlayer, run: &Session) -> Query {
     let mut record = player.record(run);
     record.push("run", &run.to_whole_scenario());
     record
@@ -91,7 +92,7 @@ fn with_run(player: &Player, run: &Session) -> Query {
 
 #[test]
 fn a_record_keeps_its_answers_and_goals_when_paragraphs_are_added() {
-    let work = |player: &Player| {
+    let work = |player: &LessonPlayer| {
         Vec::from_iter(player.seen().into_iter().filter(|it| !matches!(it, ShownBlock::Plain(_))))
     };
     for old in [OWN, include_str!("../../data/frozen/own-format5.md")] {
@@ -100,7 +101,7 @@ fn a_record_keeps_its_answers_and_goals_when_paragraphs_are_added() {
             "\nAnother one.\n\n```do",
             1,
         );
-        let enter = |text: &str| Player::enter(Rc::new(source(text).lesson), 0).unwrap();
+        let enter = |text: &str| LessonPlayer::enter(Rc::new(source(text).lesson), 0).unwrap();
         let (mut player, mut session) = enter(old);
         loop {
             player.choose(1);

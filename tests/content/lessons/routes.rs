@@ -2,17 +2,18 @@
 
 use super::COURSE;
 use quorarium_core::lesson::Block;
-use quorarium_core::lesson::player::{Pending, Player, perform};
+use quorarium_core::lesson::player::{LessonPlayer, Pending, perform};
 use quorarium_core::scenario::parse::parse_statement;
 use std::rc::Rc;
 
 /// Plays a part up to its goals, and then makes these moves.
-fn after(address: &str, moves: &str) -> Player {
+fn after(address: &str, moves: &str) -> LessonPlayer {
     let (id, part) = address.split_once('/').unwrap();
     let mut lessons = COURSE.lessons.iter().chain(&COURSE.unnumbered);
     let lesson = &lessons.find(|(_, source)| source.lesson.id == id).unwrap().1.lesson;
     let (mut player, mut run) =
-        Player::enter_any(Rc::new(lesson.clone()), part.parse::<usize>().unwrap() - 1).unwrap();
+        LessonPlayer::enter_any(Rc::new(lesson.clone()), part.parse::<usize>().unwrap() - 1)
+            .unwrap();
     while let Pending::Moves(_) | Pending::Question(_) = player.pending() {
         player.go_on(&mut *run).unwrap();
     }

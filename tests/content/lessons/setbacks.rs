@@ -8,7 +8,9 @@ use crate::support::noise::Noise;
 use crate::support::sweep;
 use attempt::Attempt;
 use quorarium_core::lesson::compile::read;
-use quorarium_core::lesson::player::{Player, Rewind, Setback, actions_since, perform, statements};
+use quorarium_core::lesson::player::{
+    LessonPlayer, Rewind, Setback, actions_since, perform, statements,
+};
 use quorarium_core::lesson::prose::plain;
 use quorarium_core::session::past::bookmark::BranchPoint;
 use quorarium_core::session::running::simulation::Simulation;
@@ -256,7 +258,7 @@ fn multi_raft_reports_the_authors_conditions_and_starts_the_attempt_again() {
         ("crash s1\ncrash s2\nrun 1s", Some((false, "a range has no quorum."))),
         ("split r1 at g\nrun 1s", Some((true, "a range was split."))),
     ] {
-        let (mut player, mut run) = Player::enter_any(lesson.clone(), 0).unwrap();
+        let (mut player, mut run) = LessonPlayer::enter_any(lesson.clone(), 0).unwrap();
         perform(&mut *run, moves).unwrap();
         player.update_goals(&mut *run);
         player.review_without_trials(&*run);

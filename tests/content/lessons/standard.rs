@@ -5,11 +5,11 @@ use super::wording::texts;
 use quorarium_core::lesson::check::{Answer, Guesses, LoneVerdicts, Overlaps, check};
 use quorarium_core::lesson::course::{Overview, is_core};
 use quorarium_core::lesson::passage::{Kind, Passage};
-use quorarium_core::lesson::player::{Outcome, Player, Question, ShownBlock};
+use quorarium_core::lesson::player::{LessonPlayer, Outcome, Question, ShownBlock};
 use quorarium_core::lesson::prose::plain;
 use quorarium_core::lesson::reading::{Reading, Run};
 use quorarium_core::lesson::{Block, Lesson};
-use quorarium_core::scenario::picture_parts::Part;
+use quorarium_core::scenario::picture_parts::PicturePart;
 use quorarium_core::session::Session;
 use quorarium_core::session::running::multi_raft::MultiRaftSession;
 use quorarium_core::session::running::simulation::Simulation;
@@ -44,7 +44,7 @@ fn read_part<R: Run>(
     part: usize,
     look: &mut impl FnMut(&Reading, &dyn Simulation),
 ) {
-    let (player, mut run) = Player::enter_on::<R>(lesson.clone(), part).unwrap();
+    let (player, mut run) = LessonPlayer::enter_on::<R>(lesson.clone(), part).unwrap();
     let mut reading = Reading::new(player);
     for index in 0..reading.passages().len() {
         while let Some(goal) = reading.open_goal().filter(|_| reading.at() < index) {
@@ -134,7 +134,8 @@ fn the_median_stop_has_at_most_60_words_and_few_have_over_120() {
 #[test]
 #[ignore = "takes long: cargo xtask test --only slow"]
 fn a_lesson_draws_the_logs_of_its_plain_pictures_in_one_way() {
-    const NOTATION: [Part; 4] = [Part::Logs, Part::EntryTerms, Part::Indexes, Part::Commands];
+    const NOTATION: [PicturePart; 4] =
+        [PicturePart::Logs, PicturePart::EntryTerms, PicturePart::Indexes, PicturePart::Commands];
     for lesson in with_captions() {
         let mut ways = BTreeMap::new();
         read(lesson, |reading, run| {
@@ -147,7 +148,7 @@ fn a_lesson_draws_the_logs_of_its_plain_pictures_in_one_way() {
                 let notation = NOTATION.map(|part| scene.shows(part));
 
                 // A subject replaces the logs, so it is not a second way to draw them.
-                if !Part::SUBJECTS.iter().any(|part| scene.shows(*part)) {
+                if !PicturePart::SUBJECTS.iter().any(|part| scene.shows(*part)) {
                     ways.entry(notation).or_insert(player.part() + 1);
                 }
             }
@@ -163,7 +164,7 @@ fn a_review_question_has_the_picture_that_most_of_its_lesson_has() {
         if lesson.has_multi_raft(part) {
             return lesson.style(part).has_plain_picture;
         }
-        let (player, session) = Player::enter(Rc::new(lesson.clone()), part).unwrap();
+        let (player, session) = LessonPlayer::enter(Rc::new(lesson.clone()), part).unwrap();
         player.description(&session).is_plain()
     };
 

@@ -3,7 +3,7 @@
 use super::{COURSE, listed, source};
 use quorarium_core::lesson::check::check;
 use quorarium_core::lesson::compile::read;
-use quorarium_core::lesson::player::{Outcome, Pending, Player, ShownBlock, perform};
+use quorarium_core::lesson::player::{LessonPlayer, Outcome, Pending, ShownBlock, perform};
 use quorarium_core::lesson::prose::{LinkTarget, plain, targets};
 use quorarium_core::lesson::{Block, Control, Lesson};
 use quorarium_core::session::Session;
@@ -11,8 +11,8 @@ use std::rc::Rc;
 
 const OWN: &str = include_str!("../../data/frozen/own-format6.md");
 
-fn enter(text: &str) -> (Player, Session) {
-    Player::enter(Rc::new(source(text).lesson), 0).unwrap()
+fn enter(text: &str) -> (LessonPlayer, Session) {
+    LessonPlayer::enter(Rc::new(source(text).lesson), 0).unwrap()
 }
 
 #[test]
@@ -146,7 +146,7 @@ fn a_mistake_in_these_blocks_is_reported_on_its_line() {
 
 /// What is wrong with the stops of a part of the built-in course.
 fn faults(lesson: &Rc<Lesson>, part: usize) -> Vec<&'static str> {
-    let (mut player, mut session) = Player::enter(lesson.clone(), part).unwrap();
+    let (mut player, mut session) = LessonPlayer::enter(lesson.clone(), part).unwrap();
     let mut faults = Vec::new();
     // In an overview, the feedback on a question takes the place of the headline.
     let mut has_feedback = false;

@@ -4,7 +4,7 @@ use quorarium_core::explain::stall::{Span, Wording};
 use quorarium_core::lesson::check::check;
 use quorarium_core::lesson::compile::read;
 use quorarium_core::lesson::passage::Kind;
-use quorarium_core::lesson::player::Player;
+use quorarium_core::lesson::player::LessonPlayer;
 use quorarium_core::lesson::reading::Reading;
 use quorarium_core::lesson::solution::Solution;
 use quorarium_core::scenario::parse::parse_statement;
@@ -15,18 +15,18 @@ const LESSON: &str = include_str!("../../data/frozen/own-format9.md");
 const TURN: &str = "settle\nheartbeat leader\nsettle\n";
 const ATTACK: [&str; 5] = ["crash C", "request x=1 to A", "crash A", "restart C", "timeout C"];
 
-fn enter(text: &str) -> (Player, Session) {
-    Player::enter(Rc::new(read(text).unwrap().lesson), 0).unwrap()
+fn enter(text: &str) -> (LessonPlayer, Session) {
+    LessonPlayer::enter(Rc::new(read(text).unwrap().lesson), 0).unwrap()
 }
 
-fn play(player: &mut Player, run: &mut Session, moves: &[&str]) {
+fn play(player: &mut LessonPlayer, run: &mut Session, moves: &[&str]) {
     for line in moves {
         player.make_move(&parse_statement(line).unwrap(), run).unwrap();
         player.update_goals(run);
     }
 }
 
-fn is_won(player: &Player) -> bool {
+fn is_won(player: &LessonPlayer) -> bool {
     player.goals().all(|(_, goal)| goal.is_reached)
 }
 

@@ -199,6 +199,7 @@ fn the_options_of_an_embed_are_listed() {
 
 #[test]
 fn the_parts_of_the_plain_picture_are_listed() {
-    let words = quorarium_core::scenario::picture_parts::Part::NAMED.iter().map(|(_, word)| word);
+    let words =
+        quorarium_core::scenario::picture_parts::PicturePart::NAMED.iter().map(|(_, word)| word);
     assert_eq!(first_column("docs/pictures.md", "## Parts"), names(words));
 }

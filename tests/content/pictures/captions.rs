@@ -16,7 +16,7 @@ use quorarium_core::picture::parts::layout::Beside;
 use quorarium_core::picture::parts::target::Target;
 use quorarium_core::picture::stills::still;
 use quorarium_core::picture::{Form, Frame, Shape};
-use quorarium_core::scenario::picture_parts::Part;
+use quorarium_core::scenario::picture_parts::PicturePart;
 use quorarium_core::scenario::presets::LECTURES;
 use quorarium_core::session::Session;
 use quorarium_core::session::past::bookmark::Bookmark;
@@ -105,7 +105,8 @@ fn check(
     let last = ends.max().unwrap_or(0);
     let named =
         Vec::from_iter(named_in(caption).into_iter().filter(|index| (1..=last).contains(index)));
-    let has_logs = scene.has_log && picture.shows(Part::Indexes) && picture.shows(Part::Logs);
+    let has_logs =
+        scene.has_log && picture.shows(PicturePart::Indexes) && picture.shows(PicturePart::Logs);
     if named.is_empty() || !has_logs {
         return 0;
     }

@@ -5,7 +5,7 @@ use super::overviews::{FRAMES, draw};
 use crate::support::program::{folder, quorarium};
 use crate::support::scenarios::{open, open_inline};
 use quorarium_core::lesson::compile;
-use quorarium_core::lesson::player::{Pending, Player};
+use quorarium_core::lesson::player::{LessonPlayer, Pending};
 use quorarium_core::picture::markup::stylesheet::{Theme, stylesheet};
 use quorarium_core::picture::stills::{mermaid, still};
 use quorarium_core::scenario::drawing::PictureKind;
@@ -17,9 +17,9 @@ use std::rc::Rc;
 const TWO_SITES: &str = include_str!("../../data/two-sites.md");
 
 /// The last stop before the goal of a lesson's part.
-fn at_end(text: &str, part: usize) -> (Player, Session) {
+fn at_end(text: &str, part: usize) -> (LessonPlayer, Session) {
     let lesson = Rc::new(compile::read(text).unwrap().lesson);
-    let (mut player, mut session) = Player::enter(lesson, part).unwrap();
+    let (mut player, mut session) = LessonPlayer::enter(lesson, part).unwrap();
     while !matches!(player.pending(), Pending::Goals | Pending::Nothing) {
         player.go_on(&mut session).unwrap();
     }

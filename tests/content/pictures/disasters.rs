@@ -3,7 +3,7 @@
 use super::fonts::Fonts;
 use super::overviews::{FRAMES, draw};
 use quorarium_core::lesson::compile;
-use quorarium_core::lesson::player::{Player, perform};
+use quorarium_core::lesson::player::{LessonPlayer, perform};
 use quorarium_core::scene::consequences::violations_label;
 use quorarium_core::session::Session;
 use std::rc::Rc;
@@ -18,14 +18,14 @@ fn lesson(picture: &str) -> String {
 }
 
 /// That stop, after all three servers have stored x←1.
-fn enter(picture: &str) -> (Player, Session) {
+fn enter(picture: &str) -> (LessonPlayer, Session) {
     let lesson = Rc::new(compile::read(&lesson(picture)).unwrap().lesson);
-    let (player, mut session) = Player::enter(lesson, 0).unwrap();
+    let (player, mut session) = LessonPlayer::enter(lesson, 0).unwrap();
     perform(&mut session, "timeout A\nsettle\nrequest x=1\nsettle\nheartbeat A\nsettle").unwrap();
     (player, session)
 }
 
-fn texts(player: &Player, session: &Session, frame: (u32, u32)) -> Vec<String> {
+fn texts(player: &LessonPlayer, session: &Session, frame: (u32, u32)) -> Vec<String> {
     let texts = Fonts::new().texts(&draw(player, session, frame), "stage");
     texts.into_iter().map(|text| text.text).collect()
 }

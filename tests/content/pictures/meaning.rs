@@ -153,7 +153,7 @@ pub fn misleading(scene: &Scene, shapes: &[Shape]) -> Vec<String> {
                 .iter()
                 .any(|message| ends.contains(&message.from) && ends.contains(&message.to));
             let may_cover =
-                scene.picture == profile::Picture::Ballots && line.class.contains("idle");
+                scene.picture == profile::LabPicture::Ballots && line.class.contains("idle");
             if covers(line) && !is_own && !may_cover {
                 wrong.push(format!("the card \"{label}\" stands on {}", line.key));
             }
@@ -201,7 +201,7 @@ pub fn unlinked(scene: &Scene, shapes: &[Shape]) -> Vec<String> {
             let node = &scene.nodes[index];
             let needs_line = match node.part {
                 None => side.nodes.len() > 1 && scene.members.is_none(),
-                Some(_) => scene.picture == profile::Picture::Ballots && scene.parts().len() > 1,
+                Some(_) => scene.picture == profile::LabPicture::Ballots && scene.parts().len() > 1,
             };
             if needs_line && !links(shapes).any(|(from, to, _)| from == index || to == index) {
                 wrong.push(format!("{} has no link", node.name));

@@ -4,7 +4,7 @@ use super::fonts::Fonts;
 use super::overviews::{FRAMES, draw};
 use crate::content::lessons::COURSE;
 use crate::support::scenarios::open_inline;
-use quorarium_core::lesson::player::Player;
+use quorarium_core::lesson::player::LessonPlayer;
 use quorarium_core::picture::stills::still;
 use std::rc::Rc;
 
@@ -69,7 +69,7 @@ fn agreement_is_named_before_the_invariants_that_led_to_its_violation() {
 fn a_person_whom_the_text_names_is_drawn() {
     let mut lessons = COURSE.lessons.iter();
     let (_, source) = lessons.find(|(_, it)| it.lesson.id == "why-agree").unwrap();
-    let (player, session) = Player::enter(Rc::new(source.lesson.clone()), 1).unwrap();
+    let (player, session) = LessonPlayer::enter(Rc::new(source.lesson.clone()), 1).unwrap();
 
     let drawn = Fonts::new().texts(&draw(&player, &session, FRAMES[0]), "stage");
     let drawn = Vec::from_iter(drawn.into_iter().map(|text| text.text));

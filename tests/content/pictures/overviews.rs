@@ -5,12 +5,12 @@ use super::meaning::misleading;
 use crate::content::lessons::COURSE;
 use quorarium_core::lesson::Detail;
 use quorarium_core::lesson::overview::Kind;
-use quorarium_core::lesson::player::{Pending, Player, perform};
+use quorarium_core::lesson::player::{LessonPlayer, Pending, perform};
 use quorarium_core::picture::layouts::plain::why_rows;
 use quorarium_core::picture::parts::layout::Beside;
 use quorarium_core::picture::parts::target::Target;
 use quorarium_core::picture::{Frame, Shape};
-use quorarium_core::scenario::picture_parts::Part;
+use quorarium_core::scenario::picture_parts::PicturePart;
 use quorarium_core::session::Session;
 use std::rc::Rc;
 
@@ -27,14 +27,14 @@ const ELEMENTS: [(Detail, &str); 6] = [
     (Detail::Logs, "log-row"),
 ];
 
-pub fn draw(player: &Player, session: &Session, (width, height): (u32, u32)) -> Vec<Shape> {
+pub fn draw(player: &LessonPlayer, session: &Session, (width, height): (u32, u32)) -> Vec<Shape> {
     let _names = session.use_display_names();
     let picture = player.description(session).assemble(session, session.scene());
     picture.shapes(Frame { width, height }, Beside::All, None)
 }
 
 /// The size in which the page draws the picture. It scales down only in the smallest window, or if groups do not fit side by side.
-fn scaled(player: &Player, session: &Session, (width, height): (u32, u32)) -> (u32, u32) {
+fn scaled(player: &LessonPlayer, session: &Session, (width, height): (u32, u32)) -> (u32, u32) {
     let picture = player.description(session).assemble(session, session.scene());
     let frame = picture.frame_for(Frame { width, height });
     let may_shrink = (width, height) == FRAMES[3] || why_rows(&picture.scene, width).is_some();
@@ -43,7 +43,7 @@ fn scaled(player: &Player, session: &Session, (width, height): (u32, u32)) -> (u
 
 /// Calls `look` at every stop before a goal is reached, with the stop's name and the step at which its movement began.
 /// It takes the lessons whose ids have this ending, without the stops that have the lab's own picture, which has its own sweep.
-pub fn visit(ending: &str, mut look: impl FnMut(&str, Kind, &Player, &Session, u64)) {
+pub fn visit(ending: &str, mut look: impl FnMut(&str, Kind, &LessonPlayer, &Session, u64)) {
     for (_, source) in COURSE
         .lessons
         .iter()
@@ -51,7 +51,7 @@ pub fn visit(ending: &str, mut look: impl FnMut(&str, Kind, &Player, &Session, u
     {
         let lesson = Rc::new(source.lesson.clone());
         for part in (0..lesson.own_parts()).filter(|part| !lesson.has_multi_raft(*part)) {
-            let (mut player, mut session) = Player::enter(lesson.clone(), part).unwrap();
+            let (mut player, mut session) = LessonPlayer::enter(lesson.clone(), part).unwrap();
             for (index, stop) in lesson.parts[part].numbered_stops().iter().enumerate() {
                 let from = session.position();
                 while !player.has_reached(stop) && player.pending() != Pending::Goals {
@@ -175,7 +175,7 @@ fn the_write_is_committed_while_one_log_is_still_empty() {
 fn a_long_log_shows_its_latest_entry_and_counts_the_others() {
     let (_, source) =
         COURSE.lessons.iter().find(|(_, it)| it.lesson.id == "raft-overview").unwrap();
-    let (player, mut session) = Player::enter(Rc::new(source.lesson.clone()), 4).unwrap();
+    let (player, mut session) = LessonPlayer::enter(Rc::new(source.lesson.clone()), 4).unwrap();
     for value in 1..=8 {
         perform(&mut session, &format!("request x={value}\nrun 60ms")).unwrap();
     }
@@ -193,7 +193,7 @@ fn a_variable_gets_a_column_and_entries_stand_under_their_indexes() {
     let source =
         quorarium_core::lesson::compile::read(include_str!("../../data/frozen/own-format8.md"))
             .unwrap();
-    let (player, session) = Player::enter(Rc::new(source.lesson), 0).unwrap();
+    let (player, session) = LessonPlayer::enter(Rc::new(source.lesson), 0).unwrap();
     let texts = Fonts::new().texts(&draw(&player, &session, FRAMES[0]), "stage");
     let of = |owner: &str| {
         Vec::from_iter(texts.iter().filter(|it| it.owner == owner).map(|it| &*it.text))
@@ -209,7 +209,7 @@ fn the_message_that_a_stop_is_about_has_a_card() {
     let mut missing = Vec::new();
     visit("", |name, _, player, session, _| {
         let scene = player.description(session).assemble(session, session.scene()).scene;
-        let subject = scene.extras.message.filter(|_| scene.shows(Part::Card));
+        let subject = scene.extras.message.filter(|_| scene.shows(PicturePart::Card));
         let Some(number) = subject else { return };
         for frame in &FRAMES[..2] {
             let shapes = draw(player, session, *frame);
@@ -226,7 +226,7 @@ fn the_message_that_a_stop_is_about_has_a_card() {
 fn words_at_the_end(blocks: &str, owner: &str) -> String {
     let front = "+++\nformat = 1\nid = \"own\"\ntitle = \"Own\"\nminutes = 1\n+++\n## One\n";
     let source = quorarium_core::lesson::compile::read(&format!("{front}{blocks}")).unwrap();
-    let (mut player, mut session) = Player::enter(Rc::new(source.lesson), 0).unwrap();
+    let (mut player, mut session) = LessonPlayer::enter(Rc::new(source.lesson), 0).unwrap();
     while player.pending() != Pending::Nothing {
         player.go_on(&mut session).unwrap();
     }

@@ -1,7 +1,7 @@
 //! The runs whose pictures are checked, and the sizes at which each is shown.
 
 use crate::content::lessons::COURSE;
-use quorarium_core::lesson::player::{Pending, Player, perform};
+use quorarium_core::lesson::player::{LessonPlayer, Pending, perform};
 use quorarium_core::lesson::{Detail, Lesson};
 use quorarium_core::picture::Frame;
 use quorarium_core::picture::marks::emphasis::Emphasis;
@@ -110,7 +110,7 @@ fn slide(text: &str) -> Run {
 
 /// Plays a part as its author does: it runs each question, and then the solution of each goal.
 fn part(lesson: &Rc<Lesson>, number: usize) -> Run {
-    let (mut player, mut session) = Player::enter(lesson.clone(), number).unwrap();
+    let (mut player, mut session) = LessonPlayer::enter(lesson.clone(), number).unwrap();
     let hides = &lesson.parts[number].hides;
     let hidden: String = hides.iter().map(|it| format!(" no-{}", it.name())).collect();
     let mut stretches = Vec::new();

@@ -6,7 +6,7 @@ use crate::support::files::files_below;
 use crate::support::sweep;
 use quorarium_core::catalog;
 use quorarium_core::lesson::compile;
-use quorarium_core::lesson::player::{Pending, Player};
+use quorarium_core::lesson::player::{LessonPlayer, Pending};
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::scenario::presets::{LECTURES, PRESETS};
 use quorarium_core::session::Session;
@@ -82,7 +82,7 @@ pub fn lessons(protocol: &str) -> Findings {
 
         let lesson = Rc::new(compile::read(&source).unwrap().lesson);
         for part in (0..lesson.parts.len()).filter(|part| !lesson.has_multi_raft(*part)) {
-            let (mut player, mut session) = Player::enter(lesson.clone(), part).unwrap();
+            let (mut player, mut session) = LessonPlayer::enter(lesson.clone(), part).unwrap();
             if session.protocol() != protocol {
                 continue;
             }

@@ -12,7 +12,7 @@ use crate::support::generated;
 use quorarium::web::lab::state::{LabState, fresh_text};
 use quorarium_core::explain::stall::{Span, WhatIf, Wording};
 use quorarium_core::lesson::course::{Overview, is_core};
-use quorarium_core::lesson::player::{Player, perform};
+use quorarium_core::lesson::player::{LessonPlayer, perform};
 use quorarium_core::lesson::reading::Reading;
 use quorarium_core::lesson::{Lesson, compile};
 use quorarium_core::scenario::presets::LECTURES;
@@ -32,7 +32,7 @@ struct Stop {
     name: String,
     session: Session,
     /// The lesson's player there, which knows the next write and the words that have been taught.
-    player: Option<Player>,
+    player: Option<LessonPlayer>,
 }
 
 /// A what-if that has been played.
@@ -55,7 +55,7 @@ impl Stop {
     /// The stop of a lesson's part at which a headline with these words first appears, or else its first stop.
     fn of_lesson(id: &str, part: usize, headline: &str) -> Stop {
         let lesson = lessons_named(id).next().unwrap();
-        let (player, mut session) = Player::enter(lesson, part - 1).unwrap();
+        let (player, mut session) = LessonPlayer::enter(lesson, part - 1).unwrap();
         let mut reading = Reading::new(player);
         for passage in 0..reading.passages().len() {
             session = reading.go_to(passage, &mut session).unwrap_or(session);
@@ -81,7 +81,7 @@ impl Stop {
             true => player.next_write(&session),
             false => player.next_value(&session),
         });
-        let is_overview = |player: &Player| {
+        let is_overview = |player: &LessonPlayer| {
             Overview::ALL.iter().any(|overview| overview.id == player.lesson().id)
         };
         let wording = match player {
@@ -171,7 +171,9 @@ fn lessons_named(end: &str) -> impl Iterator<Item = Rc<Lesson>> {
 
 /// The stops of a part at which an action is a what-if, each with the index of its first passage.
 fn stops_of_part(lesson: &Rc<Lesson>, part: usize) -> Vec<Stop> {
-    let Ok((player, mut session)) = Player::enter(lesson.clone(), part) else { return Vec::new() };
+    let Ok((player, mut session)) = LessonPlayer::enter(lesson.clone(), part) else {
+        return Vec::new();
+    };
     let mut reading = Reading::new(player);
     let mut stops: Vec<Stop> = Vec::new();
 

@@ -205,7 +205,7 @@ fn random_run(seed: u32) -> Option<Covered> {
     ] {
         perform(&mut session, &line);
     }
-    let why = session.why_not(stall::Subject::Cluster);
+    let why = session.why_not(stall::WaitSubject::Cluster);
     covered.reason = why.is_some_and(|why| check_reason(session.world(), &why));
     Some(covered)
 }

@@ -4,7 +4,7 @@ use super::ends;
 use crate::support::dice::Dice;
 use crate::support::scenarios::{open_inline, try_open};
 use crate::support::sweep;
-use quorarium_core::explain::stall::{Outlook, Subject, Wait};
+use quorarium_core::explain::stall::{Outlook, Wait, WaitSubject};
 use quorarium_core::scenario::parse::parse_statement;
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::session::Session;
@@ -53,7 +53,8 @@ fn a_remedy_never_loses_a_write_that_another_action_would_commit() {
     let outcomes = sweep::each_usable(100, |seed| {
         let scenario = troubled_write(&mut Dice::new(seed));
         let session = try_open(&scenario.replace("; ", "\n"))?;
-        let why = session.why_not(Subject::Cluster).filter(|it| it.outlook == Outlook::Stalled)?;
+        let why =
+            session.why_not(WaitSubject::Cluster).filter(|it| it.outlook == Outlook::Stalled)?;
         let remedy = why.remedies.first().filter(|_| matches!(why.wait, Wait::Entry(_)))?;
 
         let commits = |statements: &[Statement]| {
@@ -115,7 +116,7 @@ fn most_clusters_whose_leader_keeps_changing_get_a_cause_and_a_remedy() {
             return None;
         }
 
-        let why = session.why_not(Subject::Headline).filter(|it| it.wait == Wait::StableLeader);
+        let why = session.why_not(WaitSubject::Headline).filter(|it| it.wait == Wait::StableLeader);
         let Some((why, remedy)) = why.as_ref().and_then(|it| Some((it, it.remedies.first()?)))
         else {
             return Some(Some(format!("{scenario}: no remedy")));

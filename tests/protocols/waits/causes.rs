@@ -2,7 +2,7 @@
 
 use super::{ends, fates};
 use crate::support::scenarios::open_inline;
-use quorarium_core::explain::stall::{Outlook, Remedy, StallWatch, Subject, WhyNot};
+use quorarium_core::explain::stall::{Outlook, Remedy, StallWatch, WaitSubject, WhyNot};
 use quorarium_engine::protocol::cluster::ClientId;
 
 const DUEL: &str = "cluster paxos proposers=2 acceptors=3 learners=1; set latency 1ms; set retry 2.5ms; \
@@ -23,13 +23,13 @@ const REMOVED: &str = "cluster raft A B C; timers manual; timeout A; settle; add
     run until A.oldConfig = none or A.oldConfig = []; drop all; crash A B C; timers auto; run 3s; \
     restart B; run 3s; restart C; run 3s";
 
-fn why(scenario: &str, subject: Subject) -> WhyNot {
+fn why(scenario: &str, subject: WaitSubject) -> WhyNot {
     open_inline(scenario).why_not(subject).expect(scenario)
 }
 
 /// Checks how the answer opens and how each remedy begins, and that every remedy works.
 fn check(scenario: &str, opening: &str, remedies: &[&str]) -> String {
-    let why = why(scenario, Subject::Cluster);
+    let why = why(scenario, WaitSubject::Cluster);
     let text = why.to_string();
     assert_eq!(why.outlook, Outlook::Stalled, "{scenario}\n{text}");
     assert!(text.starts_with(opening), "{scenario}\n{text}");
@@ -48,7 +48,7 @@ fn check(scenario: &str, opening: &str, remedies: &[&str]) -> String {
 #[test]
 fn a_remedy_turns_all_options_of_its_dial() {
     let scenario = "cluster zab 5; run 1s; set sync-limit 20ms; set init-limit 40ms; run 3s";
-    let remedy = why(scenario, Subject::Cluster).remedies.remove(0);
+    let remedy = why(scenario, WaitSubject::Cluster).remedies.remove(0);
     let lines = Vec::from_iter(remedy.statements.iter().map(ToString::to_string));
     assert_eq!(remedy.label(), "Set Timeout to 200 ms");
     assert_eq!(lines, ["set sync-limit 200ms", "set init-limit 400ms"]);
@@ -181,7 +181,7 @@ fn held_messages_are_released_before_any_timer_is_triggered() {
 
 #[test]
 fn a_chosen_command_behind_a_gap_is_named() {
-    for subject in [Subject::Cluster, Subject::Client(ClientId(2))] {
+    for subject in [WaitSubject::Cluster, WaitSubject::Client(ClientId(2))] {
         let text = why(GAP, subject).to_string();
         assert!(
             text.contains(
@@ -233,14 +233,14 @@ fn only_a_client_that_gets_no_result_soon_is_blocked() {
     let lock = "cluster zookeeper 3; set session-timeout 4s; run 1s; recipe c1 lock /a; run 100ms; \
         recipe c2 lock /a; run 100ms; crash c1; run 500ms";
     assert!(
-        why(lock, Subject::BlockedClient)
+        why(lock, WaitSubject::BlockedClient)
             .to_string()
             .starts_with("c1 holds the lock, but has crashed.")
     );
-    assert_eq!(why(GAP, Subject::BlockedClient).outlook, Outlook::Stalled);
+    assert_eq!(why(GAP, WaitSubject::BlockedClient).outlook, Outlook::Stalled);
 
     for scenario in [CLIENT, &format!("{CLIENT}; network manual")] {
-        assert_eq!(open_inline(scenario).why_not(Subject::BlockedClient), None, "{scenario}");
+        assert_eq!(open_inline(scenario).why_not(WaitSubject::BlockedClient), None, "{scenario}");
     }
 }
 
@@ -321,7 +321,7 @@ fn a_remedy_that_saves_the_write_comes_before_one_that_loses_it() {
     for (setup, opening, remedy) in cases {
         let scenario = format!("{setup}; request x=1; run 500ms");
         check(&scenario, opening, &[remedy]);
-        let outcome = &why(&scenario, Subject::Cluster).remedies[0].outcome;
+        let outcome = &why(&scenario, WaitSubject::Cluster).remedies[0].outcome;
         assert!(outcome.starts_with("The entry is then c"), "{outcome}");
     }
 }
@@ -347,7 +347,7 @@ fn a_client_is_told_about_the_node_that_it_has_asked() {
         ),
     ];
     for (scenario, client, opening) in cases {
-        let text = why(scenario, Subject::Client(ClientId(client))).to_string();
+        let text = why(scenario, WaitSubject::Client(ClientId(client))).to_string();
         assert!(text.starts_with(opening), "{text}");
     }
 }
@@ -356,7 +356,7 @@ fn a_client_is_told_about_the_node_that_it_has_asked() {
 fn a_long_timer_is_no_stall_and_skip_leads_to_its_end() {
     let scenario = "cluster etcd 3; kubernetes nodes=2; run 1s; kubectl apply web replicas=2; run until running[web] = 2; \
         crash n1; run 500ms";
-    let why = why(scenario, Subject::Cluster);
+    let why = why(scenario, WaitSubject::Cluster);
     assert_eq!(why.outlook, Outlook::Ends);
     assert!(why.to_string().contains("gives a failed node 35 s to come back"), "{why}");
 

@@ -3,7 +3,7 @@
 use super::{ends, fates};
 use crate::support::sweep;
 use quorarium_core::catalog;
-use quorarium_core::explain::stall::{Fate, Mark, Outlook, Row, Subject, Wait, WhyNot};
+use quorarium_core::explain::stall::{Fate, Mark, Outlook, Row, Wait, WaitSubject, WhyNot};
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::session::Session;
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
@@ -52,19 +52,24 @@ impl Point<'_> {
 }
 
 /// Everything that a reader could ask about.
-fn subjects(world: &World) -> Vec<Subject> {
-    let clients = world.clients().iter().map(|(client, _)| Subject::Client(client));
+fn subjects(world: &World) -> Vec<WaitSubject> {
+    let clients = world.clients().iter().map(|(client, _)| WaitSubject::Client(client));
     let of_node = |node: NodeId| {
         let last = world.node_view(node).and_then(|view| Some(view.log.last()?.index));
-        last.map(|index| Subject::Entry(node.index(), index))
+        last.map(|index| WaitSubject::Entry(node.index(), index))
             .into_iter()
-            .chain([Subject::Node(node.index())])
+            .chain([WaitSubject::Node(node.index())])
     };
     let nodes = world.cluster().nodes().flat_map(of_node);
-    [Subject::Headline, Subject::Cluster].into_iter().chain(clients).chain(nodes).collect()
+    [WaitSubject::Headline, WaitSubject::Cluster].into_iter().chain(clients).chain(nodes).collect()
 }
 
-fn check(point: &Point, session: Session, subject: Subject, why: &WhyNot) -> Result<(), String> {
+fn check(
+    point: &Point,
+    session: Session,
+    subject: WaitSubject,
+    why: &WhyNot,
+) -> Result<(), String> {
     why.roll_call.iter().try_for_each(|it| fates::check(&session, it))?;
     match why.outlook {
         Outlook::Ends => check_end(session, &[], why, &why.forecast),
@@ -150,7 +155,7 @@ fn check_end(
 }
 
 /// Once the round's own messages have come to rest, routine steps change neither the answer nor a fate.
-fn check_relevant(mut session: Session, subject: Subject, why: &WhyNot) -> Result<(), String> {
+fn check_relevant(mut session: Session, subject: WaitSubject, why: &WhyNot) -> Result<(), String> {
     let rows = |why: &WhyNot| why.roll_call.as_ref().map(|it| it.rows.clone()).unwrap_or_default();
     let can_move = |row: &Row| {
         row.fate.mark() == Mark::Waiting

@@ -2,7 +2,7 @@
 
 use super::{ends, fates};
 use crate::support::scenarios::open_inline;
-use quorarium_core::explain::stall::{Outlook, StallWatch, Subject, Wait, WhyNot};
+use quorarium_core::explain::stall::{Outlook, StallWatch, Wait, WaitSubject, WhyNot};
 use quorarium_core::session::Session;
 use quorarium_engine::protocol::cluster::ClientId;
 
@@ -86,7 +86,7 @@ fn a_cluster_that_recovers_by_itself_is_never_called_stalled() {
         let mut session =
             open(&format!("cluster {protocol} 5; run 1s; request x=1; run 1s; crash leader"));
         let mut watch = StallWatch::default();
-        assert_eq!(session.why_not(Subject::Headline).unwrap().outlook, Outlook::Ends);
+        assert_eq!(session.why_not(WaitSubject::Headline).unwrap().outlook, Outlook::Ends);
         for _ in 0..300 {
             assert!(session.step());
             assert_eq!(watch.follow(&session), None, "{protocol}");
@@ -96,7 +96,7 @@ fn a_cluster_that_recovers_by_itself_is_never_called_stalled() {
 
 #[test]
 fn an_uncommitted_entry_has_the_same_roll_call_after_any_number_of_heartbeats() {
-    for (later, subject) in [("", Subject::Entry(0, 2)), ("; run 10s", Subject::Cluster)] {
+    for (later, subject) in [("", WaitSubject::Entry(0, 2)), ("; run 10s", WaitSubject::Cluster)] {
         let why = open(&format!("{UNCOMMITTED}{later}")).why_not(subject).unwrap();
         assert_eq!(
             sentences(&why),
@@ -134,7 +134,10 @@ fn a_clients_answer_begins_with_the_fate_of_its_write() {
     ];
     for (scenario, fate) in cases {
         let scenario = scenario.replace("RAFT", "RAFT; set latency 1ms");
-        assert_eq!(open(&scenario).why_not(Subject::Client(ClientId(1))).unwrap().answer[0], fate);
+        assert_eq!(
+            open(&scenario).why_not(WaitSubject::Client(ClientId(1))).unwrap().answer[0],
+            fate
+        );
     }
 }
 
@@ -142,7 +145,7 @@ fn a_clients_answer_begins_with_the_fate_of_its_write() {
 fn a_lost_election_gives_the_reason_for_its_rejections() {
     let session =
         open("RAFT; crash E; request x=1; run 20ms; crash B; restart E; timeout E; run 1s");
-    let why = session.why_not(Subject::Node(4)).unwrap();
+    let why = session.why_not(WaitSubject::Node(4)).unwrap();
     assert_eq!(why.outlook, Outlook::Over);
     assert!(why.answer[0].starts_with("E's last attempt to lead ended"), "{why}");
     assert!(
@@ -151,26 +154,26 @@ fn a_lost_election_gives_the_reason_for_its_rejections() {
     );
 
     let winner = session.world().leader().unwrap().index();
-    assert_eq!(session.why_not(Subject::Node(winner)), None);
+    assert_eq!(session.why_not(WaitSubject::Node(winner)), None);
 }
 
 #[test]
 fn an_answer_does_not_mistake_one_wait_for_another() {
-    let client = Subject::Client(ClientId(1));
+    let client = WaitSubject::Client(ClientId(1));
     let stale = "RAFT; isolate B; request x=1 to B; request x=2 as c2 to B; run 1s";
     let cases = [
         (
             "cluster pbft 4; pause C; isolate D; request x=1; run 2s",
-            Subject::Cluster,
+            WaitSubject::Cluster,
             "The entry is then committed.",
         ),
         (
             "cluster etcd 3; timeout A; run 20ms; pause B; crash C; run until leader = none",
-            Subject::Headline,
+            WaitSubject::Headline,
             "B is paused.",
         ),
         (stale, client, "Another entry is already committed at index 2"),
-        (stale, Subject::Entry(1, 3), "Try `heal`. The entry is then discarded."),
+        (stale, WaitSubject::Entry(1, 3), "Try `heal`. The entry is then discarded."),
         (
             "RAFT; request x=1; run 100ms; crash B; request x=1 to B; run 1s",
             client,
@@ -178,7 +181,7 @@ fn an_answer_does_not_mistake_one_wait_for_another() {
         ),
         (
             "cluster paxos 5; propose P1 X; run until delivered.Accept = 1",
-            Subject::Headline,
+            WaitSubject::Headline,
             "P1 has counted no acceptances",
         ),
     ];
@@ -186,14 +189,14 @@ fn an_answer_does_not_mistake_one_wait_for_another() {
         let why = open(scenario).why_not(subject).expect(scenario).to_string();
         assert!(why.contains(words), "{why}");
     }
-    assert_eq!(open(stale).why_not(Subject::Headline), None);
+    assert_eq!(open(stale).why_not(WaitSubject::Headline), None);
 }
 
 #[test]
 fn a_past_step_promises_nothing_about_the_recorded_run() {
     let mut session = open("RAFT; request x=1; crash A; crash C; crash D");
     session.seek(session.position() - 3);
-    let why = session.why_not(Subject::Entry(1, 2)).unwrap();
+    let why = session.why_not(WaitSubject::Entry(1, 2)).unwrap();
     assert_eq!(why.forecast, "Without further faults, this wait ends by itself.");
 }
 
@@ -214,11 +217,11 @@ fn a_voter_or_a_participant_waits_once_no_leader_can_be_elected() {
         ("cluster two-phase-commit-raft 3", "crash C1; pause C3; run 1s"),
     ];
     for (cluster, faults) in cases {
-        assert!(!open(cluster).is_waiting(Subject::Node(3)));
+        assert!(!open(cluster).is_waiting(WaitSubject::Node(3)));
 
         let session = open(&format!("{cluster}; {faults}"));
-        assert!(session.is_waiting(Subject::Node(3)), "{cluster}");
-        let why = session.why_not(Subject::Node(3)).unwrap().to_string();
+        assert!(session.is_waiting(WaitSubject::Node(3)), "{cluster}");
+        let why = session.why_not(WaitSubject::Node(3)).unwrap().to_string();
         assert!(why.contains("A new leader needs"), "{why}");
     }
 }
@@ -226,7 +229,7 @@ fn a_voter_or_a_participant_waits_once_no_leader_can_be_elected() {
 #[test]
 fn an_answer_uses_the_word_that_its_protocol_has_for_the_leader() {
     let session = open("cluster pbft 4; crash A; crash B; run 1s");
-    let why = session.why_not(Subject::Cluster).unwrap().to_string();
+    let why = session.why_not(WaitSubject::Cluster).unwrap().to_string();
     assert!(why.contains("A new primary needs") && !why.contains("leader"), "{why}");
 }
 
@@ -237,7 +240,7 @@ fn a_holder_that_cannot_release_its_lock_is_named() {
             let session = open(&format!(
                 "cluster {service} 3; run 1s; recipe c1 lock /m; run 100ms; recipe c2 lock /m; run 100ms; {fault} c1"
             ));
-            let why = session.why_not(Subject::Cluster).unwrap();
+            let why = session.why_not(WaitSubject::Cluster).unwrap();
             assert!(
                 why.answer[0].starts_with(&format!("c1 holds the lock, but {words}.")),
                 "{why}"
@@ -251,5 +254,5 @@ fn leaders_that_the_reader_has_crashed_do_not_keep_changing() {
     let failover = "crash leader; run until leader != none";
     let session =
         open(&format!("cluster raft 7; timeout A; settle; {failover}; {failover}; {failover}"));
-    assert!(session.why_not(Subject::Cluster).is_none_or(|it| it.wait != Wait::StableLeader));
+    assert!(session.why_not(WaitSubject::Cluster).is_none_or(|it| it.wait != Wait::StableLeader));
 }

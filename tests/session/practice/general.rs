@@ -2,7 +2,7 @@
 
 use super::{Examiner, answer, examine, numbers};
 use quorarium_core::session::Session;
-use quorarium_core::tools::practice::problem::{Figure, Operation, Part, Problem};
+use quorarium_core::tools::practice::problem::{Figure, Operation, Problem, Subquestion};
 use quorarium_engine::protocol::command::{Operation as Command, Reply};
 
 examine!(
@@ -18,7 +18,7 @@ examine!(
 
 fn solve_partition(problem: &Problem) -> Vec<String> {
     let Figure::Network { sides } = &problem.figure else { panic!("{problem:#?}") };
-    let solve = |part: &Part| {
+    let solve = |part: &Subquestion| {
         let (mut voters, mut votes) = (0, vec![0; sides.len()]);
         let nodes = sides
             .iter()
@@ -44,7 +44,7 @@ fn solve_partition(problem: &Problem) -> Vec<String> {
 }
 
 /// Side n tries to write x = n.
-fn shows_progress(_: &Problem, part: &Part, session: &Session) -> bool {
+fn shows_progress(_: &Problem, part: &Subquestion, session: &Session) -> bool {
     let committed = session.world().global("committed").unwrap().to_string();
     let writes = committed.split("x=").skip(1).map(|rest| numbers(rest)[0]);
     writes.eq(numbers(answer(part)))
@@ -62,7 +62,7 @@ examine!(
 );
 
 /// The operations, each with the value that it writes or returns in this part.
-fn history<'p>(problem: &'p Problem, part: &Part) -> Vec<(&'p Operation, u64)> {
+fn history<'p>(problem: &'p Problem, part: &Subquestion) -> Vec<(&'p Operation, u64)> {
     let Figure::History { operations } = &problem.figure else { panic!("{problem:#?}") };
     let value =
         |it: &Operation| numbers(if it.label.ends_with('?') { &part.label } else { &it.label })[0];
@@ -97,7 +97,7 @@ fn solve_history(problem: &Problem) -> Vec<String> {
 }
 
 /// True if the clients' real calls are those of the figure, with the same results and the same overlaps.
-fn shows_history(problem: &Problem, part: &Part, session: &Session) -> bool {
+fn shows_history(problem: &Problem, part: &Subquestion, session: &Session) -> bool {
     // The first call only writes the initial value.
     let (shown, calls) = (history(problem, part), &session.calls()[1..]);
     let pairs = || shown.iter().zip(calls);

@@ -2,7 +2,7 @@
 
 use super::{Examiner, answer, examine, numbers};
 use quorarium_core::session::Session;
-use quorarium_core::tools::practice::problem::{Figure, Part, Problem};
+use quorarium_core::tools::practice::problem::{Figure, Problem, Subquestion};
 use std::collections::BTreeSet;
 
 /// A round and a proposer.
@@ -43,7 +43,7 @@ fn solve_propose(problem: &Problem) -> Vec<String> {
     let (_, rows) = table(problem);
     let own = between(&problem.assumptions, "wants to propose ", ",").unwrap();
     let n = number(between(&problem.assumptions, "Prepare(", ")").unwrap());
-    let solve = |part: &Part| {
+    let solve = |part: &Subquestion| {
         let reached = rows.iter().filter(|row| part.label.contains(&row[0]));
         let responses: Vec<_> = reached.filter(|row| n > number(&row[1])).collect();
         let reports = responses.iter().filter_map(|row| Some((number(&row[2])?, row[3].as_str())));
@@ -55,7 +55,7 @@ fn solve_propose(problem: &Problem) -> Vec<String> {
     problem.parts.iter().map(solve).collect()
 }
 
-fn shows_proposal(_: &Problem, part: &Part, session: &Session) -> bool {
+fn shows_proposal(_: &Problem, part: &Subquestion, session: &Session) -> bool {
     match answer(part) {
         "No Accept yet" => variable(session, "P4", "phase") == "prepare",
         value => variable(session, "P4", "value") == value,
@@ -94,7 +94,7 @@ fn is_allowed(votes: &Votes, value: &str) -> bool {
     })
 }
 
-fn asked_value(part: &Part) -> &str {
+fn asked_value(part: &Subquestion) -> &str {
     between(&part.label, "Value ", ",").unwrap()
 }
 
@@ -109,7 +109,7 @@ fn solve_chosen(problem: &Problem) -> Vec<String> {
         let value = votes_until(column).iter().find_map(|row| row[column - 1]).unwrap();
         assert!(is_allowed(&votes_until(column - 1), value), "unreachable: {problem:#?}");
     }
-    let solve = |part: &Part| {
+    let solve = |part: &Subquestion| {
         let column = columns.iter().position(|it| part.label.ends_with(&format!(" {it}"))).unwrap();
         let (votes, value) = (votes_until(column), asked_value(part));
         match (chosen_values(&votes).contains(value), is_allowed(&votes, value)) {
@@ -121,7 +121,7 @@ fn solve_chosen(problem: &Problem) -> Vec<String> {
     problem.parts.iter().map(solve).map(String::from).collect()
 }
 
-fn shows_choice(_: &Problem, part: &Part, session: &Session) -> bool {
+fn shows_choice(_: &Problem, part: &Subquestion, session: &Session) -> bool {
     let is_chosen = session.world().global("chosen").unwrap().to_string() == asked_value(part);
     let took_new_proposal = variable(session, "P4", "n") != "none";
     [(true, false), (true, true), (false, true)][part.answer] == (is_chosen, took_new_proposal)
@@ -160,7 +160,7 @@ fn solve_acceptor(problem: &Problem) -> Vec<String> {
     replies
 }
 
-fn shows_reply(_: &Problem, part: &Part, session: &Session) -> bool {
+fn shows_reply(_: &Problem, part: &Subquestion, session: &Session) -> bool {
     let (world, (_, proposer)) = (session.world(), number(&part.label).unwrap());
     world.in_flight().last().is_some_and(|reply| {
         answer(part).starts_with(reply.body.kind())

@@ -2,7 +2,7 @@
 
 use super::{Examiner, answer, examine, numbers};
 use quorarium_core::session::Session;
-use quorarium_core::tools::practice::problem::{Figure, LogRow, Part, Problem};
+use quorarium_core::tools::practice::problem::{Figure, LogRow, Problem, Subquestion};
 use std::collections::BTreeSet;
 
 fn rows(problem: &Problem) -> &[LogRow] {
@@ -40,7 +40,7 @@ examine!(
         family: "raft-election",
         solve: |problem| {
             let up = || rows(problem).iter().filter(|row| row.note != "crashed");
-            let wins = |part: &Part| {
+            let wins = |part: &Subquestion| {
                 let candidate = terms(up().find(|row| row.label == part.label).unwrap());
                 let votes = up().filter(|voter| would_vote(&terms(voter), &candidate)).count();
                 yes_or_no(2 * votes > rows(problem).len())
@@ -116,7 +116,7 @@ fn future_leaders(logs: Vec<Vec<u64>>) -> BTreeSet<Vec<u64>> {
     leaders
 }
 
-fn has_entry(log: &[u64], part: &Part) -> bool {
+fn has_entry(log: &[u64], part: &Subquestion) -> bool {
     let [index, term] = numbers(&part.label)[..] else { panic!("the label names an entry") };
     log.get(index as usize - 1) == Some(&term)
 }
@@ -184,7 +184,8 @@ examine!(
 #[test]
 fn append_problems_cover_every_case_and_usually_change_the_follower() {
     let family = quorarium_core::tools::practice::find_family("raft-append").unwrap();
-    let parts: Vec<Part> = (1..=200).flat_map(|seed| family.problem(seed).unwrap().parts).collect();
+    let parts: Vec<Subquestion> =
+        (1..=200).flat_map(|seed| family.problem(seed).unwrap().parts).collect();
     for unchanged in ["The log stays", "commitIndex stays"] {
         let count = parts.iter().filter(|part| part.verdict.starts_with(unchanged)).count();
         assert!((40..100).contains(&count), "\"{unchanged}\" is right in {count} of 200 problems");
@@ -224,7 +225,7 @@ examine!(
         family: "raft-possible-logs",
         solve: |problem| {
             let (leader, term) = (terms(&rows(problem)[0]), numbers(&problem.assumptions)[0]);
-            let log = |part: &Part| {
+            let log = |part: &Subquestion| {
                 terms(rows(problem).iter().find(|it| it.label == part.label).unwrap())
             };
             problem.parts.iter().map(|it| yes_or_no(can_coexist(&leader, term, &log(it)))).collect()

@@ -3,7 +3,7 @@
 use super::{Examiner, answer, examine, numbers};
 use quorarium_core::session::Session;
 use quorarium_core::tools::practice::find_family;
-use quorarium_core::tools::practice::problem::{Figure, Part, Problem};
+use quorarium_core::tools::practice::problem::{Figure, Problem, Subquestion};
 use quorarium_core::tools::practice::worksheet::topics;
 use std::collections::BTreeSet;
 
@@ -14,7 +14,7 @@ examine!(
 );
 
 /// The records of C1, P1, P2 and P3 in the run that a part is about, and the participants that the part names.
-fn case<'p>(problem: &'p Problem, part: &Part) -> (&'p [String], Vec<usize>) {
+fn case<'p>(problem: &'p Problem, part: &Subquestion) -> (&'p [String], Vec<usize>) {
     let Figure::Table { rows, .. } = &problem.figure else { panic!("{problem:#?}") };
     let row = rows.iter().find(|row| part.label.starts_with(&row[0])).unwrap();
     let named = part.label.split(" P").skip(1).map(|rest| numbers(rest)[0] as usize);
@@ -22,7 +22,7 @@ fn case<'p>(problem: &'p Problem, part: &Part) -> (&'p [String], Vec<usize>) {
 }
 
 fn solve(problem: &Problem) -> Vec<String> {
-    let solve = |part: &Part| {
+    let solve = |part: &Subquestion| {
         let (disks, named) = case(problem, part);
         let last = |node: usize| disks[node].rsplit(", ").next().unwrap();
         let answer = if part.label.contains("C1 crashes and restarts") {
@@ -54,7 +54,7 @@ fn solve(problem: &Problem) -> Vec<String> {
     problem.parts.iter().map(solve).collect()
 }
 
-fn is_shown(problem: &Problem, part: &Part, session: &Session) -> bool {
+fn is_shown(problem: &Problem, part: &Subquestion, session: &Session) -> bool {
     let (world, (disks, named)) = (session.world(), case(problem, part));
     let nodes: Vec<_> = world.cluster().nodes().collect();
     let value = |node: usize, name| world.variable(nodes[node], name).unwrap().to_string();

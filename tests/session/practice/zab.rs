@@ -2,7 +2,7 @@
 
 use super::{Examiner, answer, examine, numbers};
 use quorarium_core::session::Session;
-use quorarium_core::tools::practice::problem::{Figure, LogRow, Part, Problem};
+use quorarium_core::tools::practice::problem::{Figure, LogRow, Problem, Subquestion};
 
 fn rows(problem: &Problem) -> &[LogRow] {
     let Figure::Logs { rows, .. } = &problem.figure else { panic!("{problem:#?}") };
@@ -39,7 +39,7 @@ examine!(
 );
 
 fn solve_election(problem: &Problem) -> Vec<String> {
-    let solve = |part: &Part| {
+    let solve = |part: &Subquestion| {
         let running: Vec<_> =
             rows(problem).iter().filter(|it| part.label.contains(&it.label)).collect();
         let vote = |row: &&&LogRow| (numbers(&row.note), last_zxid(row), numbers(&row.label));
@@ -52,7 +52,7 @@ fn solve_election(problem: &Problem) -> Vec<String> {
 }
 
 /// The run ends with the winner's election, while every history is still as the figure shows it.
-fn shows_leader(problem: &Problem, part: &Part, session: &Session) -> bool {
+fn shows_leader(problem: &Problem, part: &Subquestion, session: &Session) -> bool {
     rows(problem).iter().all(|row @ LogRow { label, .. }| {
         let roles: &[&str] = match answer(part) {
             _ if !part.label.contains(label) => &["none"],
@@ -84,7 +84,7 @@ fn solve_sync(problem: &Problem) -> Vec<String> {
     let (_, cached) = problem.assumptions.split_once("holds only ").unwrap();
     let committed_log = zxids(cached.split_once(", and it").unwrap().0);
     assert!(history(leader(problem)).ends_with(&committed_log));
-    let solve = |part: &Part| {
+    let solve = |part: &Subquestion| {
         let peer = last_zxid(&rows(problem)[part.row.unwrap()]);
         match committed_log.iter().find(|zxid| **zxid >= peer) {
             None => "TRUNC",
@@ -97,7 +97,7 @@ fn solve_sync(problem: &Problem) -> Vec<String> {
 }
 
 /// The run ends with the answer as the only method in flight, and with the follower's history as the figure shows it.
-fn shows_sync(problem: &Problem, part: &Part, session: &Session) -> bool {
+fn shows_sync(problem: &Problem, part: &Subquestion, session: &Session) -> bool {
     let world = session.world();
     let methods =
         world.in_flight().iter().filter(|it| part.choices.contains(&it.body.kind().into()));

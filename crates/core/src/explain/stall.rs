@@ -44,7 +44,7 @@ use trial::Trial;
 
 /// What the reader asks about. A node is given by its index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Subject {
+pub enum WaitSubject {
     /// The wait that the headline describes.
     Headline,
     /// The wait that stalls the cluster, or else the most important one.
@@ -90,20 +90,20 @@ pub enum Outlook {
 
 impl Session {
     /// Explains a wait, or returns `None` if the subject is not waiting.
-    pub fn why_not(&self, subject: Subject) -> Option<WhyNot> {
+    pub fn why_not(&self, subject: WaitSubject) -> Option<WhyNot> {
         let world = self.explainable_world()?;
         let Some(wait) = Wait::of(world, subject) else {
             return match subject {
-                Subject::Node(place) => {
+                WaitSubject::Node(place) => {
                     let node = world.cluster().nodes().nth(place)?;
                     match wait::client_at(world, node) {
                         Some(client) => answer::trouble(world, Some(client)),
                         None => answer::lost_election(self.history(), node),
                     }
                 }
-                Subject::Client(client) => answer::trouble(world, Some(client)),
-                Subject::Headline | Subject::Cluster => answer::trouble(world, None),
-                Subject::Entry(..) | Subject::BlockedClient => None,
+                WaitSubject::Client(client) => answer::trouble(world, Some(client)),
+                WaitSubject::Headline | WaitSubject::Cluster => answer::trouble(world, None),
+                WaitSubject::Entry(..) | WaitSubject::BlockedClient => None,
             };
         };
 
@@ -149,13 +149,14 @@ impl Session {
     }
 
     /// True if a subject is waiting. A node that has no rejection and is about to get its replies is not.
-    pub fn is_waiting(&self, subject: Subject) -> bool {
+    pub fn is_waiting(&self, subject: WaitSubject) -> bool {
         let Some(world) = self.explainable_world() else { return false };
         let Some(wait) = Wait::of(world, subject) else {
             return world.cluster().has_programs()
                 && self.why_not(subject).is_some_and(|why| matches!(why.wait, Wait::Task(..)));
         };
-        let Some(round) = wait.round(world).filter(|_| matches!(subject, Subject::Node(_))) else {
+        let Some(round) = wait.round(world).filter(|_| matches!(subject, WaitSubject::Node(_)))
+        else {
             return true;
         };
 
@@ -167,7 +168,7 @@ impl Session {
 
     /// The reason why the cluster is waiting, in lines for a terminal.
     pub fn reason_for_waiting(&self) -> Option<String> {
-        self.why_not(Subject::Cluster).map(|why| why.to_string())
+        self.why_not(WaitSubject::Cluster).map(|why| why.to_string())
     }
 
     /// A learner's code declares no rounds, and a trial would run it without a limit.

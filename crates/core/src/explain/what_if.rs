@@ -16,7 +16,7 @@ mod settling;
 mod speed;
 mod writes;
 
-use super::stall::Subject;
+use super::stall::WaitSubject;
 use super::stall::answer::can_elect;
 use super::stall::wait::lacks_leader;
 use crate::session::Session;
@@ -66,7 +66,7 @@ pub struct WhatIf {
     /// The steps at which these things happened, starting with the most important one. Playback must not skip them.
     pub deciding_steps: Vec<u64>,
     /// The question that Why? should ask, if the answer is about something that does not happen.
-    pub wait: Option<Subject>,
+    pub wait: Option<WaitSubject>,
 }
 
 impl Session {

@@ -12,7 +12,7 @@ pub use warnings::warnings;
 
 use super::Block;
 use super::compile::Source;
-use super::player::{Goal, Outcome, Pending, PlayError, Player, Question, ShownBlock};
+use super::player::{Goal, LessonPlayer, Outcome, Pending, PlayError, Question, ShownBlock};
 use super::prose::{LinkTarget, Text, plain, resolve_target, targets};
 use super::solution::Solution;
 use crate::scenario::condition::Condition;
@@ -118,7 +118,7 @@ pub fn check_with(
     let mut proof = CheckReport::default();
     let (mut wrong, mut complaints) = (Vec::new(), Vec::new());
     // The previous part, if its script reached its end.
-    let mut previous: Option<(Player, Box<dyn Simulation>)> = None;
+    let mut previous: Option<(LessonPlayer, Box<dyn Simulation>)> = None;
     // The recall questions about earlier lessons are checked with their own file.
     for (at, part) in lesson.parts.iter().enumerate().take(source.lines.len()) {
         proof.parts += 1;
@@ -139,9 +139,9 @@ pub fn check_with(
             None if at > 0 && !part.sets_up() => continue,
             Some((player, mut session)) => match player.next_on_same_cluster(&mut *session) {
                 Some(next) => next.map(|player| (player, session)),
-                None => Player::enter_any(lesson.clone(), at),
+                None => LessonPlayer::enter_any(lesson.clone(), at),
             },
-            None => Player::enter_any(lesson.clone(), at),
+            None => LessonPlayer::enter_any(lesson.clone(), at),
         };
         match entered {
             Err(error) => wrong.push(error),
@@ -173,15 +173,15 @@ pub fn check_with(
 }
 
 /// Runs every value of the part's slider, on a session of its own.
-fn slide(ended: &Player) -> Result<(), PlayError> {
+fn slide(ended: &LessonPlayer) -> Result<(), PlayError> {
     let Some((_, slider)) = ended.slider() else { return Ok(()) };
-    let (mut player, mut session) = Player::enter(ended.lesson().clone(), ended.part())?;
+    let (mut player, mut session) = LessonPlayer::enter(ended.lesson().clone(), ended.part())?;
     while player.follow_script(&mut session)? {}
     (0..slider.values.len()).try_for_each(|index| player.slide(Some(index), &mut session))
 }
 
 /// An error if the author's own solution would be rejected when handed in by a student.
-fn uncounted(player: &Player, session: &dyn Simulation) -> Option<PlayError> {
+fn uncounted(player: &LessonPlayer, session: &dyn Simulation) -> Option<PlayError> {
     let (block, _) = player.goals().next()?;
     let solution = Solution::read(&player.solution(session).unwrap_or_default());
     let why = match solution.and_then(|it| it.grade_any(player.lesson().clone())) {
@@ -214,7 +214,7 @@ fn measure(text: &str) -> Result<(), Diagnostic> {
 
 /// Plays a part to its end, and records missing targets. Returns the error that stopped it, if any.
 fn play(
-    player: &mut Player,
+    player: &mut LessonPlayer,
     session: &mut dyn Simulation,
     pictures: &mut Pictures,
     wrong: &mut Vec<PlayError>,
@@ -244,11 +244,11 @@ fn play(
 
 /// Plays the solution of a goal, and notes a `lost` condition that cannot be evaluated either before or after it.
 fn solve(
-    player: &mut Player,
+    player: &mut LessonPlayer,
     session: &mut dyn Simulation,
     wrong: &mut Vec<PlayError>,
 ) -> Result<(), PlayError> {
-    let errors = |player: &Player, session: &dyn Simulation| -> Vec<(usize, String)> {
+    let errors = |player: &LessonPlayer, session: &dyn Simulation| -> Vec<(usize, String)> {
         let error = |goal: &Goal| {
             let mut ways = goal.task.ways_to_lose().into_iter();
             ways.find_map(|(lost, _)| lost.parse::<Condition>().ok()?.holds(session.facts()).err())
@@ -268,7 +268,12 @@ fn solve(
 
 /// Checks that every highlighted target exists when the text that refers to it is shown, and likewise every node that a
 /// count names.
-fn look(player: &Player, session: &dyn Simulation, looked: &mut usize, wrong: &mut Vec<PlayError>) {
+fn look(
+    player: &LessonPlayer,
+    session: &dyn Simulation,
+    looked: &mut usize,
+    wrong: &mut Vec<PlayError>,
+) {
     // A scene contains every log, so it is built only if some text points at it.
     let scene = LazyCell::new(|| session.scene());
     let mut need = |block: usize, target: &str| {

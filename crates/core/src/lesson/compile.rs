@@ -18,7 +18,7 @@ use super::{FORMAT, GlossaryTerm, Lesson};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::text::language::{ENGLISH, is_tag};
 use crate::text::{is_invisible, normalize, straighten_toml};
-use blocks::Reader;
+use blocks::BlockReader;
 use exercise::ExerciseLines;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
@@ -148,7 +148,7 @@ pub fn read_with(text: &str, beside: Beside) -> Result<Source, Vec<Diagnostic>> 
         .collect();
     let (about, raw) =
         markdown::read(&markdown::with_spaced_headings(body), first, Braces::Values, &mut wrong);
-    let mut reader = Reader::new(text, beside, front_matter.constants, wrong);
+    let mut reader = BlockReader::new(text, beside, front_matter.constants, wrong);
     for (line, prose) in &about {
         reader.proof_read(prose, *line);
     }

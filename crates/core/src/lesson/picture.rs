@@ -1,7 +1,7 @@
 //! A part's choice of what its picture shows.
 
 use crate::picture::marks::emphasis::{ABOUT, Emphasis};
-use crate::scenario::picture_parts::Part;
+use crate::scenario::picture_parts::PicturePart;
 use crate::site::link::View;
 use serde::{Deserialize, Serialize};
 
@@ -64,7 +64,7 @@ impl Picture {
     /// True if it draws a lock, a tree or pods.
     pub fn draws_subject(&self) -> bool {
         let parts = self.choices(WITH);
-        Part::SUBJECTS.iter().any(|subject| parts.iter().any(|word| word == subject.word()))
+        PicturePart::SUBJECTS.iter().any(|subject| parts.iter().any(|word| word == subject.word()))
     }
 
     /// The view in which the run is shown.
@@ -80,7 +80,7 @@ impl Picture {
     /// True if it shows the latency and makes its own choice about the logs, so that the latency does not take their place.
     pub(super) fn has_latency_below(&self) -> bool {
         let parts = [WITH, WITHOUT].map(|kind| self.choices(kind)).concat();
-        self.shows_latency() && parts.iter().any(|word| word == Part::Logs.word())
+        self.shows_latency() && parts.iter().any(|word| word == PicturePart::Logs.word())
     }
 
     /// True if the clients' history is drawn below the stage.

@@ -42,7 +42,7 @@ use std::rc::Rc;
 
 /// A part of a lesson, and the reader's progress through it.
 #[derive(Clone, Debug)]
-pub struct Player {
+pub struct LessonPlayer {
     lesson: Rc<Lesson>,
     part: usize,
     style: Style,
@@ -76,33 +76,33 @@ struct Headline {
     words: String,
 }
 
-impl Player {
+impl LessonPlayer {
     /// Enters a part, and returns its player and a session at the start of the part.
-    pub fn enter(lesson: Rc<Lesson>, part: usize) -> Result<(Player, Session), PlayError> {
-        Player::enter_on(lesson, part)
+    pub fn enter(lesson: Rc<Lesson>, part: usize) -> Result<(LessonPlayer, Session), PlayError> {
+        LessonPlayer::enter_on(lesson, part)
     }
 
-    /// Like [`Player::enter`], for a part with either a single cluster or Multi-Raft.
+    /// Like [`LessonPlayer::enter`], for a part with either a single cluster or Multi-Raft.
     pub fn enter_any(
         lesson: Rc<Lesson>,
         part: usize,
-    ) -> Result<(Player, Box<dyn Simulation>), PlayError> {
+    ) -> Result<(LessonPlayer, Box<dyn Simulation>), PlayError> {
         fn boxed<S: Simulation + 'static>(
-            (player, on): (Player, S),
-        ) -> (Player, Box<dyn Simulation>) {
+            (player, on): (LessonPlayer, S),
+        ) -> (LessonPlayer, Box<dyn Simulation>) {
             (player, Box::new(on))
         }
         match lesson.has_multi_raft(part) {
-            true => Player::enter_on::<MultiRaftSession>(lesson, part).map(boxed),
-            false => Player::enter(lesson, part).map(boxed),
+            true => LessonPlayer::enter_on::<MultiRaftSession>(lesson, part).map(boxed),
+            false => LessonPlayer::enter(lesson, part).map(boxed),
         }
     }
 
-    /// Like [`Player::enter`], on a simulation of type `S`.
+    /// Like [`LessonPlayer::enter`], on a simulation of type `S`.
     pub fn enter_on<S: Simulation>(
         lesson: Rc<Lesson>,
         part: usize,
-    ) -> Result<(Player, S), PlayError> {
+    ) -> Result<(LessonPlayer, S), PlayError> {
         let from = lesson.set_up_of(part).ok_or_else(|| PlayError {
             part,
             block: None,
@@ -113,10 +113,10 @@ impl Player {
         })?;
         let mut session: S = set_up(&lesson, from)?;
         for before in from..part {
-            let mut player = Player::begin(lesson.clone(), before, &mut session)?;
+            let mut player = LessonPlayer::begin(lesson.clone(), before, &mut session)?;
             while player.follow_script(&mut session)? {}
         }
-        let player = Player::begin(lesson, part, &mut session)?;
+        let player = LessonPlayer::begin(lesson, part, &mut session)?;
         Ok((player, session))
     }
 
@@ -124,8 +124,8 @@ impl Player {
         lesson: Rc<Lesson>,
         part: usize,
         session: &mut dyn Simulation,
-    ) -> Result<Player, PlayError> {
-        let mut player = Player {
+    ) -> Result<LessonPlayer, PlayError> {
+        let mut player = LessonPlayer {
             style: lesson.style(part),
             lesson,
             part,
@@ -179,10 +179,10 @@ impl Player {
     pub(crate) fn next_on_same_cluster(
         &self,
         session: &mut dyn Simulation,
-    ) -> Option<Result<Player, PlayError>> {
+    ) -> Option<Result<LessonPlayer, PlayError>> {
         let next = self.part + 1;
         let continues = next < self.lesson.own_parts() && !self.lesson.parts[next].sets_up();
-        continues.then(|| Player::begin(self.lesson.clone(), next, session))
+        continues.then(|| LessonPlayer::begin(self.lesson.clone(), next, session))
     }
 
     /// The lesson.
@@ -258,7 +258,7 @@ impl Player {
     }
 
     /// The player as it would be if it showed only this many blocks.
-    pub fn up_to(&self, end: usize) -> Player {
+    pub fn up_to(&self, end: usize) -> LessonPlayer {
         let mut player = self.clone();
         player.seen.truncate(end);
         player.goals.retain(|goal| *goal < end);
@@ -574,7 +574,7 @@ impl Player {
         else {
             return Ok(());
         };
-        let later = |player: &Player| {
+        let later = |player: &LessonPlayer| {
             let goals = player.goals().filter(|(at, it)| *at > block && it.is_reached);
             goals.map(|(at, _)| at).next()
         };

@@ -12,7 +12,7 @@ pub use run::Run;
 pub use text::Heading;
 
 use super::passage::{Kind, Passage, linked};
-use super::player::{Pending, PlayError, Player};
+use super::player::{LessonPlayer, Pending, PlayError};
 use crate::scenario::invitation::Invitation;
 use crate::scenario::statement::Statement;
 use crate::session::Session;
@@ -27,10 +27,10 @@ use quorarium_engine::protocol::time::Micros;
 #[derive(Clone, Debug)]
 pub struct Reading {
     /// The script, which may be ahead of the text. Call [`Reading::catch_up`] after changing it.
-    pub player: Player,
+    pub player: LessonPlayer,
     /// Why the last action failed.
     pub problem: String,
-    shown: Player,
+    shown: LessonPlayer,
     passages: Vec<Passage>,
     /// The index of the latest passage that is shown.
     at: usize,
@@ -62,7 +62,7 @@ struct Answer {
 
 impl Reading {
     /// Begins with a player that has just entered its part. [`Reading::go_to`] then shows a passage.
-    pub fn new(player: Player) -> Reading {
+    pub fn new(player: LessonPlayer) -> Reading {
         let passages = player.lesson().passages(player.part());
         Reading {
             shown: player.up_to(passages[0].end),
@@ -80,7 +80,7 @@ impl Reading {
     }
 
     /// The player as far as the text has come.
-    pub fn shown(&self) -> &Player {
+    pub fn shown(&self) -> &LessonPlayer {
         &self.shown
     }
 
@@ -287,7 +287,7 @@ impl Reading {
 
     /// Returns to the start of the part, on a new run.
     fn enter<R: Run>(&mut self) -> Option<R> {
-        match Player::enter_on(self.player.lesson().clone(), self.player.part()) {
+        match LessonPlayer::enter_on(self.player.lesson().clone(), self.player.part()) {
             Ok((player, run)) => {
                 (self.player, self.solved, self.solution) = (player, 0, None);
                 Some(run)

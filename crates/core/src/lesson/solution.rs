@@ -1,7 +1,7 @@
 //! Solutions that students hand in. A solution is a scenario with a line `lesson ID/PART`. Everything before that line
 //! is ignored: the cluster and the goals come from the lesson, and only the later actions are replayed.
 
-use super::player::{Pending, PlayError, Player, numbered};
+use super::player::{LessonPlayer, Pending, PlayError, numbered};
 use super::{Block, Do, Lesson};
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
@@ -73,7 +73,7 @@ impl Solution {
         }
         let of_lesson = |wrong: PlayError| wrong.error;
         let (mut player, mut session) =
-            Player::enter_on::<S>(lesson.clone(), self.part).map_err(of_lesson)?;
+            LessonPlayer::enter_on::<S>(lesson.clone(), self.part).map_err(of_lesson)?;
         while matches!(player.pending(), Pending::Moves(_) | Pending::Question(_)) {
             player.go_on(&mut session).map_err(of_lesson)?;
         }
@@ -111,7 +111,7 @@ impl Solution {
     /// counts only from there. So the moves are made one by one until all goals have appeared.
     fn replay(
         &self,
-        player: &mut Player,
+        player: &mut LessonPlayer,
         run: &mut dyn Simulation,
         goals: usize,
     ) -> Result<(), Diagnostic> {

@@ -1,7 +1,7 @@
 //! The statements `picture`, `name` and `group`, which change how a run is drawn and never the run itself.
 
 use super::diagnostic::Diagnostic;
-use super::picture_parts::{Part, Parts};
+use super::picture_parts::{Parts, PicturePart};
 use super::spelling::lowercase;
 use super::statement::{Scenario, Statement};
 use super::token::{self, TokenReader, opens_quote};
@@ -70,14 +70,14 @@ impl PictureChoice {
         let mut words = text.split(',');
         let mut choice = PictureChoice::of_kind(PictureKind::of_viewer(words.next()?)?);
         for word in words {
-            choice.parts.set(Part::named(word)?, true);
+            choice.parts.set(PicturePart::named(word)?, true);
         }
         Some(choice)
     }
 
     /// The text that [`PictureChoice::of_viewer`] reads.
     pub fn in_address(self) -> String {
-        let added = Part::NAMED.iter().filter(|(part, _)| self.parts.has(*part));
+        let added = PicturePart::NAMED.iter().filter(|(part, _)| self.parts.has(*part));
         added.fold(self.kind.word().to_string(), |text, (_, word)| format!("{text},{word}"))
     }
 
@@ -100,8 +100,8 @@ impl PictureChoice {
                 return Err(format!("unexpected \"{switch}\". Usage: {PICTURE_USAGE}"));
             }
             while let Some(word) = words.next_if(is_part) {
-                let Some(part) = Part::named(word) else {
-                    let all = Vec::from_iter(Part::words()).join(", ");
+                let Some(part) = PicturePart::named(word) else {
+                    let all = Vec::from_iter(PicturePart::words()).join(", ");
                     return Err(format!("unknown part \"{word}\": use one of {all}"));
                 };
                 match switch {
@@ -131,7 +131,7 @@ impl fmt::Display for PictureChoice {
         for (switch, is_on) in [("with", true), ("without", false)] {
             let is_switched =
                 |part| self.parts.has(part) == is_on && Parts::PLAIN.has(part) != is_on;
-            let switched = Part::NAMED.iter().filter(|(part, _)| is_switched(*part));
+            let switched = PicturePart::NAMED.iter().filter(|(part, _)| is_switched(*part));
             let parts = Vec::from_iter(switched.map(|(_, word)| *word));
             if self.kind == PictureKind::Plain && !parts.is_empty() {
                 write!(f, " {switch} {}", parts.join(" "))?;

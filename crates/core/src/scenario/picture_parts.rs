@@ -2,7 +2,7 @@
 
 /// Something that the plain picture can draw or leave out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Part {
+pub enum PicturePart {
     Clients,
     Roles,
     Logs,
@@ -69,47 +69,52 @@ pub enum Part {
     Pipe,
 }
 
-impl Part {
+impl PicturePart {
     /// The parts that an author can choose, each with its word.
-    pub const NAMED: &[(Part, &str)] = &[
-        (Part::Clients, "clients"),
-        (Part::Roles, "roles"),
-        (Part::Logs, "logs"),
-        (Part::Terms, "terms"),
-        (Part::Indexes, "indexes"),
-        (Part::Timers, "timers"),
-        (Part::Heartbeats, "heartbeats"),
-        (Part::People, "people"),
-        (Part::NoOps, "no-ops"),
-        (Part::Messages, "messages"),
-        (Part::Card, "card"),
-        (Part::Commands, "commands"),
-        (Part::Consequences, "consequences"),
-        (Part::Key, "key"),
-        (Part::Locks, "locks"),
-        (Part::Tree, "tree"),
-        (Part::Machines, "machines"),
-        (Part::Configurations, "configurations"),
-        (Part::Pipe, "pipe"),
+    pub const NAMED: &[(PicturePart, &str)] = &[
+        (PicturePart::Clients, "clients"),
+        (PicturePart::Roles, "roles"),
+        (PicturePart::Logs, "logs"),
+        (PicturePart::Terms, "terms"),
+        (PicturePart::Indexes, "indexes"),
+        (PicturePart::Timers, "timers"),
+        (PicturePart::Heartbeats, "heartbeats"),
+        (PicturePart::People, "people"),
+        (PicturePart::NoOps, "no-ops"),
+        (PicturePart::Messages, "messages"),
+        (PicturePart::Card, "card"),
+        (PicturePart::Commands, "commands"),
+        (PicturePart::Consequences, "consequences"),
+        (PicturePart::Key, "key"),
+        (PicturePart::Locks, "locks"),
+        (PicturePart::Tree, "tree"),
+        (PicturePart::Machines, "machines"),
+        (PicturePart::Configurations, "configurations"),
+        (PicturePart::Pipe, "pipe"),
     ];
 
     /// The parts that draw what a cluster is used for or what happens to it, in place of the logs. A picture has at most one of them.
-    pub const SUBJECTS: &[Part] =
-        &[Part::Locks, Part::Tree, Part::Machines, Part::Configurations, Part::Pipe];
+    pub const SUBJECTS: &[PicturePart] = &[
+        PicturePart::Locks,
+        PicturePart::Tree,
+        PicturePart::Machines,
+        PicturePart::Configurations,
+        PicturePart::Pipe,
+    ];
 
     /// Its word in a scenario, which is empty if no author can choose it.
     pub fn word(self) -> &'static str {
-        Part::NAMED.iter().find(|(part, _)| *part == self).map_or("", |(_, word)| word)
+        PicturePart::NAMED.iter().find(|(part, _)| *part == self).map_or("", |(_, word)| word)
     }
 
-    /// Fails for one of [`Part::SUBJECTS`] that is not among those that a cluster can have.
-    pub(crate) fn check_available(self, available: &[Part]) -> Result<(), String> {
+    /// Fails for one of [`PicturePart::SUBJECTS`] that is not among those that a cluster can have.
+    pub(crate) fn check_available(self, available: &[PicturePart]) -> Result<(), String> {
         let needed = match self {
             _ if available.contains(&self) => return Ok(()),
-            Part::Locks | Part::Tree => "ZooKeeper, or etcd without Kubernetes",
-            Part::Machines => "a `kubernetes` line",
-            Part::Configurations => "Raft, or etcd without Kubernetes",
-            Part::Pipe => "Raft",
+            PicturePart::Locks | PicturePart::Tree => "ZooKeeper, or etcd without Kubernetes",
+            PicturePart::Machines => "a `kubernetes` line",
+            PicturePart::Configurations => "Raft, or etcd without Kubernetes",
+            PicturePart::Pipe => "Raft",
             _ => return Ok(()),
         };
         let words = Vec::from_iter(available.iter().map(|part| part.word()));
@@ -124,7 +129,7 @@ impl Part {
     pub(crate) fn add_to(self, parts: &mut Parts) -> Result<(), String> {
         if let Some(other) = parts.subject()
             && other != self
-            && Part::SUBJECTS.contains(&self)
+            && PicturePart::SUBJECTS.contains(&self)
         {
             let (one, other) = (other.word(), self.word());
             return Err(format!("a picture has no room for both {one} and {other}: choose one"));
@@ -133,12 +138,12 @@ impl Part {
         Ok(())
     }
 
-    pub(crate) fn named(word: &str) -> Option<Part> {
-        Part::NAMED.iter().find(|(_, name)| *name == word).map(|(part, _)| *part)
+    pub(crate) fn named(word: &str) -> Option<PicturePart> {
+        PicturePart::NAMED.iter().find(|(_, name)| *name == word).map(|(part, _)| *part)
     }
 
     pub(crate) fn words() -> impl Iterator<Item = &'static str> {
-        Part::NAMED.iter().map(|(_, word)| *word)
+        PicturePart::NAMED.iter().map(|(_, word)| *word)
     }
 }
 
@@ -148,14 +153,19 @@ pub struct Parts(u64);
 
 impl Parts {
     /// What every plain picture has, unless its author leaves it out.
-    pub(crate) const BASIC: Parts =
-        Parts::of(&[Part::Clients, Part::Messages, Part::Card, Part::Commands, Part::Consequences]);
+    pub(crate) const BASIC: Parts = Parts::of(&[
+        PicturePart::Clients,
+        PicturePart::Messages,
+        PicturePart::Card,
+        PicturePart::Commands,
+        PicturePart::Consequences,
+    ]);
 
     /// What `picture plain` stands for.
     pub(crate) const PLAIN: Parts =
-        Parts::BASIC.and(Parts::of(&[Part::Roles, Part::Logs, Part::Key]));
+        Parts::BASIC.and(Parts::of(&[PicturePart::Roles, PicturePart::Logs, PicturePart::Key]));
 
-    pub(crate) const fn of(parts: &[Part]) -> Parts {
+    pub(crate) const fn of(parts: &[PicturePart]) -> Parts {
         match parts {
             [] => Parts(0),
             [first, rest @ ..] => Parts(1 << *first as u64 | Parts::of(rest).0),
@@ -167,17 +177,17 @@ impl Parts {
         Parts(self.0 | other.0)
     }
 
-    pub fn has(self, part: Part) -> bool {
+    pub fn has(self, part: PicturePart) -> bool {
         self.0 >> part as u64 & 1 == 1
     }
 
-    pub fn set(&mut self, part: Part, is_drawn: bool) {
+    pub fn set(&mut self, part: PicturePart, is_drawn: bool) {
         self.0 = self.0 & !(1 << part as u64) | u64::from(is_drawn) << part as u64;
     }
 
-    /// The one of [`Part::SUBJECTS`] that it has.
-    pub fn subject(self) -> Option<Part> {
-        Part::SUBJECTS.iter().copied().find(|part| self.has(*part))
+    /// The one of [`PicturePart::SUBJECTS`] that it has.
+    pub fn subject(self) -> Option<PicturePart> {
+        PicturePart::SUBJECTS.iter().copied().find(|part| self.has(*part))
     }
 
     /// Removes its subject if the other set has one, which is to take that place.

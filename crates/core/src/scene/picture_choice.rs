@@ -2,34 +2,38 @@
 
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::drawing::{PictureChoice, PictureKind};
-use crate::scenario::picture_parts::{Part, Parts};
+use crate::scenario::picture_parts::{Parts, PicturePart};
 use crate::scenario::statement::Statement;
 use crate::session::Session;
 use crate::session::resolving::resolve::client_of;
 use quorarium_engine::protocol::cluster::{ClientId, NodeSet};
 use quorarium_engine::protocol::leadership::Leadership;
-use quorarium_engine::protocol::profile::{Picture, Workload};
+use quorarium_engine::protocol::profile::{LabPicture, Workload};
 use quorarium_engine::sim::history::AnnotationKind;
 use quorarium_engine::translation::{DisplayNames, NameScope, lookup};
 
 /// The parts of a plain picture that a viewer has asked for. No author has chosen any, so it has all that a lesson teaches.
-const FOR_EXPLORING: Parts =
-    Parts::PLAIN.and(Parts::of(&[Part::Terms, Part::Timers, Part::Heartbeats, Part::Count]));
+const FOR_EXPLORING: Parts = Parts::PLAIN.and(Parts::of(&[
+    PicturePart::Terms,
+    PicturePart::Timers,
+    PicturePart::Heartbeats,
+    PicturePart::Count,
+]));
 
-/// The ones of [`Part::SUBJECTS`] that a cluster can have, given the picture that its protocol or service declares.
+/// The ones of [`PicturePart::SUBJECTS`] that a cluster can have, given the picture that its protocol or service declares.
 pub(crate) fn subject_parts(
-    picture: Picture,
+    picture: LabPicture,
     leadership: Leadership,
     has_kubernetes: bool,
     is_administered: bool,
-) -> Vec<Part> {
+) -> Vec<PicturePart> {
     let mut parts = match picture {
-        _ if has_kubernetes => return vec![Part::Machines],
-        Picture::Store | Picture::Recipes => vec![Part::Locks, Part::Tree],
-        Picture::Ring if leadership.pointers.is_some() => vec![Part::Pipe],
+        _ if has_kubernetes => return vec![PicturePart::Machines],
+        LabPicture::Store | LabPicture::Recipes => vec![PicturePart::Locks, PicturePart::Tree],
+        LabPicture::Ring if leadership.pointers.is_some() => vec![PicturePart::Pipe],
         _ => Vec::new(),
     };
-    parts.extend(is_administered.then_some(Part::Configurations));
+    parts.extend(is_administered.then_some(PicturePart::Configurations));
     parts
 }
 
@@ -95,8 +99,8 @@ impl Session {
         }
     }
 
-    /// The ones of [`Part::SUBJECTS`] that this cluster's picture can have.
-    pub fn subject_parts(&self) -> Vec<Part> {
+    /// The ones of [`PicturePart::SUBJECTS`] that this cluster's picture can have.
+    pub fn subject_parts(&self) -> Vec<PicturePart> {
         let has_kubernetes = self.world().cluster().client(ClientId::KUBECTL).is_some();
         let profile = self.world().protocol().profile();
         subject_parts(profile.picture, profile.leadership, has_kubernetes, profile.is_administered)

@@ -4,12 +4,12 @@
 use super::decided::cell_at;
 use super::flow::Flow;
 use super::{ClientScene, MessageEnd, Scene, heard};
-use crate::scenario::picture_parts::Part;
+use crate::scenario::picture_parts::PicturePart;
 use crate::services::recipe::{self, Lock};
 use crate::session::Session;
 use quorarium_engine::protocol::cluster::{ClientId, NodeId, NodeSet};
 use quorarium_engine::protocol::command::written;
-use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::protocol::profile::LabPicture;
 use quorarium_engine::sim::action::Action;
 use quorarium_engine::sim::event::EventKind;
 use quorarium_engine::translation::tr;
@@ -89,8 +89,8 @@ impl Session {
         }
 
         // Only a client that is drawn needs room. One that a lesson's later stop draws has its room already.
-        let has_clients = scene.shows(Part::Clients)
-            || (scene.reserves(Part::Clients) && scene.shows(Part::IdleClients));
+        let has_clients = scene.shows(PicturePart::Clients)
+            || (scene.reserves(PicturePart::Clients) && scene.shows(PicturePart::IdleClients));
         scene.extras.settings.reserved.include(self, has_clients);
 
         let mut names = Vec::from_iter(scene.nodes.iter().map(|node| node.name.clone()));
@@ -116,10 +116,10 @@ impl Session {
             }
         }
 
-        if scene.shows(Part::Changes) {
+        if scene.shows(PicturePart::Changes) {
             self.add_changes(&mut contents, scene);
         }
-        if scene.shows(Part::Wishes) {
+        if scene.shows(PicturePart::Wishes) {
             contents.wishes = self.wishes(scene);
         }
         self.add_clients(&mut contents, scene, has_clients);
@@ -130,7 +130,7 @@ impl Session {
     fn wishes(&self, scene: &Scene) -> Vec<(String, String)> {
         let mut views = scene.nodes.iter().filter_map(|node| node.view.as_ref());
         let has_proposal = !scene.ballots.is_empty() || views.any(|view| view.proposal.is_some());
-        if scene.picture != Picture::Ballots || has_proposal {
+        if scene.picture != LabPicture::Ballots || has_proposal {
             return Vec::new();
         }
 
@@ -232,7 +232,7 @@ impl Session {
             }
         }
 
-        if scene.shows(Part::Count) {
+        if scene.shows(PicturePart::Count) {
             let before = scene::scene(&self.history().world_at(since), false);
             contents.arrows = newly_counted(&before, scene).unwrap_or_default();
             contents.arrows.retain(|link| deliveries.contains(link));

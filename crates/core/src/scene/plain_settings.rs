@@ -3,17 +3,18 @@
 use super::reserved::Reserved;
 use super::{NodeScene, Scene};
 use crate::scenario::drawing::PictureKind;
-use crate::scenario::picture_parts::{Part, Parts};
+use crate::scenario::picture_parts::{Parts, PicturePart};
 use crate::scenario::subject::Subject;
 use crate::session::Session;
 use quorarium_engine::protocol::command::Operation;
-use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::protocol::profile::LabPicture;
 use quorarium_engine::sim::action::Action;
 use quorarium_engine::sim::history::AnnotationKind;
 use quorarium_engine::translation::lookup;
 
 /// A scenario has no text that explains its notation, so its picture has these labels too.
-pub(crate) const LABELS: Parts = Parts::of(&[Part::Remarks, Part::IdleClients, Part::Requests]);
+pub(crate) const LABELS: Parts =
+    Parts::of(&[PicturePart::Remarks, PicturePart::IdleClients, PicturePart::Requests]);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PlainSettings {
@@ -96,7 +97,7 @@ pub(crate) fn named_indexes(text: &str) -> Vec<u64> {
 
 impl Scene {
     /// True if the plain picture of this scene has a part.
-    pub fn shows(&self, part: Part) -> bool {
+    pub fn shows(&self, part: PicturePart) -> bool {
         self.extras.settings.parts.has(part)
     }
 
@@ -108,11 +109,13 @@ impl Scene {
     /// True if the nodes store values without a log, and one of them has stored one.
     pub(crate) fn has_stored_value(&self) -> bool {
         let mut views = self.nodes.iter().filter_map(|node| node.latest_view());
-        !self.has_log && self.picture != Picture::Ballots && views.any(|view| !view.log.is_empty())
+        !self.has_log
+            && self.picture != LabPicture::Ballots
+            && views.any(|view| !view.log.is_empty())
     }
 
     /// True if it has that part at this stop or at another one.
-    pub(crate) fn reserves(&self, part: Part) -> bool {
+    pub(crate) fn reserves(&self, part: PicturePart) -> bool {
         self.shows(part) || self.extras.settings.reserved.parts.has(part)
     }
 }
@@ -141,18 +144,18 @@ impl Session {
         }
         let subjects = annotations.iter().filter(|(_, kind, _)| *kind == AnnotationKind::About);
         let mut subjects = subjects.flat_map(|(.., text)| Subject::parse(text));
-        reserved.parts.set(Part::Count, subjects.any(|subject| subject.count().is_some()));
+        reserved.parts.set(PicturePart::Count, subjects.any(|subject| subject.count().is_some()));
 
         // At a stop, only the subject gets a card, because other messages would compete with the caption.
         let mut parts = chosen.and(LABELS);
-        parts.set(Part::LatestCard, !is_at_stop);
-        parts.set(Part::CardNotes, is_at_stop);
-        parts.set(Part::Wishes, is_at_stop);
+        parts.set(PicturePart::LatestCard, !is_at_stop);
+        parts.set(PicturePart::CardNotes, is_at_stop);
+        parts.set(PicturePart::Wishes, is_at_stop);
         // Finding the changes takes a replay, which a lab that plays on and on cannot afford at every step.
-        parts.set(Part::Changes, self.naming.viewers_choice.is_none() || is_at_stop);
-        parts.set(Part::Answers, !is_at_question);
-        parts.set(Part::EntryTerms, chosen.has(Part::Terms));
-        parts.set(Part::TermColors, chosen.and(reserved.parts).has(Part::Terms));
+        parts.set(PicturePart::Changes, self.naming.viewers_choice.is_none() || is_at_stop);
+        parts.set(PicturePart::Answers, !is_at_question);
+        parts.set(PicturePart::EntryTerms, chosen.has(PicturePart::Terms));
+        parts.set(PicturePart::TermColors, chosen.and(reserved.parts).has(PicturePart::Terms));
         PlainSettings { parts, reserved, fields, named_indexes, ..PlainSettings::default() }
     }
 }

@@ -12,7 +12,7 @@ pub struct Copies {
     pub(crate) committed: Vec<Item>,
     /// The copies of the running servers.
     pub(crate) servers: Vec<ServerCopy>,
-    pub(crate) readers: Vec<Reader>,
+    pub(crate) readers: Vec<RunningClient>,
     /// The path under which the clients keep their own items, such as a lock's queue.
     pub(crate) queue: String,
     /// The kind of message that tells a client that its watch has fired.
@@ -53,7 +53,7 @@ pub(crate) enum Detail {
 }
 
 /// A running client.
-pub(crate) struct Reader {
+pub(crate) struct RunningClient {
     pub client: NodeId,
     /// The server that it talks to.
     pub server: Option<NodeId>,
@@ -66,7 +66,7 @@ pub(crate) struct Reader {
 }
 
 impl Copies {
-    pub(crate) fn reader(&self, node: usize) -> Option<&Reader> {
+    pub(crate) fn reader(&self, node: usize) -> Option<&RunningClient> {
         self.readers.iter().find(|reader| reader.client.index() == node)
     }
 

@@ -27,7 +27,7 @@ fn size(protocol: &str) -> u8 {
 }
 
 #[derive(Clone, Copy)]
-pub struct Reader {
+pub struct LineReader {
     pub(crate) facts: fn(&Context) -> &dyn Facts,
     /// Reads the statements of a line. If the flag is set, an ambiguous command is an error.
     pub read_line: fn(&Session, &str, bool) -> Result<Vec<Statement>, Diagnostic>,
@@ -41,10 +41,10 @@ pub struct Reader {
     pub without: fn(&Written, &[String]) -> Option<Written>,
 }
 
-const FUNCTIONS: Reader =
-    Reader { facts: |context| context, read_line, open, with_setup_line, renamed, without };
+const FUNCTIONS: LineReader =
+    LineReader { facts: |context| context, read_line, open, with_setup_line, renamed, without };
 
-pub static READER: Deferred<Reader> = Deferred::new(FUNCTIONS);
+pub static READER: Deferred<LineReader> = Deferred::new(FUNCTIONS);
 
 pub(crate) fn provide_deferred() {
     READER.provide(FUNCTIONS);

@@ -7,7 +7,7 @@ mod stops;
 use crate::scenario::drawing::{PictureChoice, PictureKind};
 use crate::scenario::parse::parse;
 use crate::scenario::phrase::{ClusterSpec, Members, NODES_MAX};
-use crate::scenario::picture_parts::{Part, Parts};
+use crate::scenario::picture_parts::{Parts, PicturePart};
 use crate::scenario::statement::{Scenario, Statement};
 use crate::scenario::token::in_quotes;
 use crate::session::Session;
@@ -33,8 +33,8 @@ pub struct PictureForm {
     stops: Vec<Stop>,
     /// The sizes that the protocol allows.
     pub sizes: Vec<u8>,
-    /// The ones of [`Part::SUBJECTS`] that the cluster can have.
-    subjects: Vec<Part>,
+    /// The ones of [`PicturePart::SUBJECTS`] that the cluster can have.
+    subjects: Vec<PicturePart>,
     /// The entries that the figure does not have, because they are wrong.
     pub rejected: Vec<Rejected>,
 }
@@ -55,7 +55,7 @@ pub enum Field {
     Kind,
     Size,
     /// It takes `on` or `off`.
-    Part(Part),
+    Part(PicturePart),
     Name(String),
     Group(String),
     Caption(usize),
@@ -131,7 +131,7 @@ impl PictureForm {
     }
 
     /// False for a part that this cluster cannot have.
-    pub fn offers(&self, part: Part) -> bool {
+    pub fn offers(&self, part: PicturePart) -> bool {
         part.check_available(&self.subjects).is_ok()
     }
 

@@ -86,7 +86,7 @@ pub struct Profile {
     /// The phases of its messages. A kind of message that is not listed is a phase of its own.
     pub phases: &'static [MessagePhase],
     /// The picture in its lab.
-    pub picture: Picture,
+    pub picture: LabPicture,
     /// Its own wording of the sentences and labels that every lab has.
     pub words: Words,
     /// What its lab is about, if that is more than writes and crashes. It gets a button in the bar.
@@ -151,7 +151,7 @@ impl Profile {
         variables: Variables::NONE,
         messages: Messages::NONE,
         phases: &[],
-        picture: Picture::Ring,
+        picture: LabPicture::Ring,
         words: Words::USUAL,
         main_action: None,
         dials: &[],
@@ -208,7 +208,7 @@ impl Messages {
 
 /// The picture in a lab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Picture {
+pub enum LabPicture {
     /// The nodes in a ring, with their logs.
     Ring,
     /// Proposers, acceptors and learners, with a table of ballots.

@@ -57,7 +57,7 @@ pub enum Purpose {
 
 /// The part that a message plays in a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Part {
+pub enum RoundPart {
     /// It asks its receiver for a reply.
     Request,
     /// It makes its sender count.
@@ -67,13 +67,13 @@ pub enum Part {
     Vote,
 }
 
-impl Part {
-    pub(crate) fn reply(is_yes: bool) -> Part {
-        if is_yes { Part::Reply } else { Part::Rejection }
+impl RoundPart {
+    pub(crate) fn reply(is_yes: bool) -> RoundPart {
+        if is_yes { RoundPart::Reply } else { RoundPart::Rejection }
     }
 }
 
-type PartOf = Rc<dyn Fn(&AnyMessage) -> Option<Part>>;
+type PartOf = Rc<dyn Fn(&AnyMessage) -> Option<RoundPart>>;
 
 /// The replies that one node is still collecting.
 #[derive(Clone)]
@@ -105,7 +105,7 @@ impl Round {
         attempt: u64,
         count: Count,
         voters: NodeSet,
-        part: impl Fn(&M) -> Option<Part> + 'static,
+        part: impl Fn(&M) -> Option<RoundPart> + 'static,
     ) -> Round {
         Round {
             purpose,
@@ -143,14 +143,21 @@ impl Round {
         Round { part: Rc::new(move |it| part(&unwrap(it.read()))), ..self }
     }
 
-    /// The voter that a message belongs to, and its part. That part is never [`Part::Vote`].
-    pub fn part_of(&self, from: NodeId, to: NodeId, it: &AnyMessage) -> Option<(NodeId, Part)> {
+    /// The voter that a message belongs to, and its part. That part is never [`RoundPart::Vote`].
+    pub fn part_of(
+        &self,
+        from: NodeId,
+        to: NodeId,
+        it: &AnyMessage,
+    ) -> Option<(NodeId, RoundPart)> {
         let (voter, part) = match (self.part)(it)? {
-            Part::Vote if to == self.counter => (from, Part::Reply),
-            Part::Vote | Part::Request if from != self.counter && !self.has_early_messages => {
+            RoundPart::Vote if to == self.counter => (from, RoundPart::Reply),
+            RoundPart::Vote | RoundPart::Request
+                if from != self.counter && !self.has_early_messages =>
+            {
                 return None;
             }
-            Part::Vote | Part::Request => (to, Part::Request),
+            RoundPart::Vote | RoundPart::Request => (to, RoundPart::Request),
             reply if to == self.counter => (from, reply),
             _ => return None,
         };

@@ -9,7 +9,7 @@ use crate::web::lab::view::acts::acts;
 use crate::web::lab::view::named_nodes::with_marks;
 use crate::web::lab::view::status::status;
 use crate::web::lab::view::timeline::timeline;
-use crate::web::lab::view::turns::Part;
+use crate::web::lab::view::turns::Region;
 use crate::web::lab::view::{console, dials, headline, run_views, words};
 use crate::web::widgets::dialog::notice;
 use crate::web::widgets::icon::{self, icon};
@@ -31,7 +31,7 @@ pub struct LabParts<'a> {
 }
 
 impl LabParts<'_> {
-    pub(crate) fn in_turn(&self, part: Part, draw: impl FnOnce() -> Html) -> Html {
+    pub(crate) fn in_turn(&self, part: Region, draw: impl FnOnce() -> Html) -> Html {
         self.lab.drawing.turns.draw(part, draw)
     }
 
@@ -54,7 +54,7 @@ impl LabParts<'_> {
             <footer class="dock lab-bar">
                 { transport(play, jumps, &Speeds::usual(playback.speed()), Html::default()) }
                 if has_timeline { { self.timeline() } }
-                { self.in_turn(Part::Transport, rest) }
+                { self.in_turn(Region::Transport, rest) }
             </footer>
         }
     }
@@ -64,7 +64,7 @@ impl LabParts<'_> {
         let hover = Callback::from(move |x| {
             handle.update_if(move |lab| lab.drawing.views.hover(&lab.state, x))
         });
-        self.in_turn(Part::Timeline, || {
+        self.in_turn(Region::Timeline, || {
             timeline(self.state, &self.lab.drawing.views, self.lab.has_story, hover)
         })
     }
@@ -147,7 +147,7 @@ impl LabParts<'_> {
     /// Draws the headline, with the description of the last step and the scenario's caption below it.
     pub fn words(&self) -> Html {
         let (state, headline) = (self.state, &self.state.on_stage().0.headline);
-        self.in_turn(Part::Words, || {
+        self.in_turn(Region::Words, || {
             let is_told = state.is_reading() || state.what_if_words().is_some();
             if let Some(reader) = self.lab.reader().filter(|_| is_told) {
                 return (reader.words)(state);
@@ -197,7 +197,7 @@ impl LabParts<'_> {
     pub fn panel(&self) -> Html {
         let lab = self.lab;
         lab.handle.loaded(run_views::CODE).map_or_else(Html::default, |look| {
-            self.in_turn(Part::Panel, || {
+            self.in_turn(Region::Panel, || {
                 (look.panel)(self.state, &lab.drawing.views, &lab.sources, &lab.scrolling.steps)
             })
         })

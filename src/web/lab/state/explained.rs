@@ -1,7 +1,7 @@
 //! The answer in the Why panel. It is computed only while the reader has asked to see it.
 
 use super::run::LabRun;
-use quorarium_core::explain::stall::{RollCall, Subject, WhyNot};
+use quorarium_core::explain::stall::{RollCall, WaitSubject, WhyNot};
 use quorarium_core::explain::why::{About, Quorum, Why};
 use quorarium_core::picture::parts::target::Target;
 use quorarium_core::scene::Scene;
@@ -34,7 +34,7 @@ pub(crate) enum Order {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Question {
     Why(About),
-    WhyNot(Subject),
+    WhyNot(WaitSubject),
 }
 
 impl Question {
@@ -53,7 +53,7 @@ impl Question {
             Question::WhyNot(subject) => {
                 let why_not = session.why_not(subject)?;
                 let why = match subject {
-                    Subject::BlockedClient => session.why(About::Headline),
+                    WaitSubject::BlockedClient => session.why(About::Headline),
                     _ => why_not.began.and_then(|step| session.why(About::Step(step))),
                 };
                 Some((why, Some(why_not)))
@@ -85,7 +85,7 @@ impl LabRun {
         let session = self.session();
         let answered =
             questions.iter().find_map(|question| Some((*question, question.answer(session)?)));
-        let is_aside = matches!(answered, Some((Question::WhyNot(Subject::BlockedClient), _)));
+        let is_aside = matches!(answered, Some((Question::WhyNot(WaitSubject::BlockedClient), _)));
         let (why, why_not) = answered.map(|(_, answer)| answer).unwrap_or_default();
 
         let order = is_aside.then(|| {

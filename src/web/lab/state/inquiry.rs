@@ -6,7 +6,7 @@ use super::LabState;
 use super::explained::Question;
 use super::stall_line::Stalls;
 use crate::web::action::Panel;
-use quorarium_core::explain::stall::Subject;
+use quorarium_core::explain::stall::WaitSubject;
 use quorarium_core::explain::why::About;
 use quorarium_core::picture::parts::target::Target;
 
@@ -156,21 +156,21 @@ impl LabState {
         if self.inquiry.topic != Topic::Step && !self.playback.is_running() {
             let stall =
                 self.run.stall_line.shown().filter(|_| self.run.shown.scene.broken.is_empty());
-            let subject = stall.map_or(Subject::Headline, |it| it.subject);
-            all.extend([subject, Subject::BlockedClient].map(Question::WhyNot));
+            let subject = stall.map_or(WaitSubject::Headline, |it| it.subject);
+            all.extend([subject, WaitSubject::BlockedClient].map(Question::WhyNot));
             all.push(Question::Why(About::Headline));
         }
         all.push(Question::Why(About::Step(self.run.step())));
         all
     }
 
-    fn subject_of(&self, target: Target) -> Option<Subject> {
+    fn subject_of(&self, target: Target) -> Option<WaitSubject> {
         match target {
-            Target::Node(node) => Some(Subject::Node(node)),
-            Target::Cell(node, index) => Some(Subject::Entry(node, index)),
+            Target::Node(node) => Some(WaitSubject::Node(node)),
+            Target::Cell(node, index) => Some(WaitSubject::Entry(node, index)),
             Target::Client(place) => {
                 let (client, _) = self.run.session().world().clients().iter().nth(place)?;
-                Some(Subject::Client(client))
+                Some(WaitSubject::Client(client))
             }
             _ => None,
         }

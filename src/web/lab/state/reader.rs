@@ -15,7 +15,7 @@ use quorarium_engine::sim::history::AnnotationKind;
 #[derive(Default)]
 // Natively, only tests use the reader.
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
-pub(crate) struct Reader {
+pub(crate) struct StoryReader {
     /// True if the run was opened as a story.
     is_on: bool,
     /// The branch on which the story begins. It may go on to other endings on later branches.
@@ -27,16 +27,16 @@ pub(crate) struct Reader {
     pub is_played: bool,
 }
 
-impl Reader {
+impl StoryReader {
     /// A reader of the story that begins on this branch.
-    pub fn reading(first_branch: String) -> Reader {
-        Reader { is_on: true, first_branch, ..Reader::default() }
+    pub fn reading(first_branch: String) -> StoryReader {
+        StoryReader { is_on: true, first_branch, ..StoryReader::default() }
     }
 
     /// The same for a presentation, after which the lab has its own controls again.
     #[cfg(any(test, target_arch = "wasm32"))]
-    pub fn presenting(first_branch: String) -> Reader {
-        Reader { first_branch, ..Reader::default() }
+    pub fn presenting(first_branch: String) -> StoryReader {
+        StoryReader { first_branch, ..StoryReader::default() }
     }
 
     pub fn cue(&self) -> usize {

@@ -15,9 +15,9 @@ use super::LabState;
 use super::suggestions::repairs;
 use crate::web::action::UiAction;
 use crate::web::action::commands::commands;
-use quorarium_core::lesson::player::Player;
+use quorarium_core::lesson::player::LessonPlayer;
 use quorarium_core::scenario::drawing::{PictureChoice, PictureKind};
-use quorarium_core::scenario::picture_parts::Part;
+use quorarium_core::scenario::picture_parts::PicturePart;
 use quorarium_core::site::link::Link;
 
 use address::Address;
@@ -108,7 +108,7 @@ pub struct FromLesson {
     pub address: String,
     pub title: String,
     /// The part's player, in the state that the reader left it in.
-    pub player: Player,
+    pub player: LessonPlayer,
 }
 
 /// Work that only the browser can do.
@@ -195,7 +195,7 @@ impl LabState {
     }
 
     /// The part that the plain picture has in place of the logs.
-    pub(crate) fn shown_subject(&self) -> Option<Part> {
+    pub(crate) fn shown_subject(&self) -> Option<PicturePart> {
         self.run.session().picture(None).parts.subject()
     }
 

@@ -11,7 +11,7 @@ pub(crate) mod edits;
 mod tests;
 
 use super::LabState;
-use super::reader::Reader;
+use super::reader::StoryReader;
 use quorarium_core::site::link::names;
 use std::cell::Cell;
 
@@ -60,7 +60,7 @@ impl LabState {
         let options = &mut self.view_options;
         (options.story, options.panel, options.sheet) = (Some(tab), None, None);
         // The author needs the timeline, and acts on the story itself.
-        self.reader = Reader::default();
+        self.reader = StoryReader::default();
     }
 
     /// Shows a file that has errors in the editor, and keeps the current run.

@@ -5,7 +5,7 @@ use super::client_history::{Band, Reveals};
 use super::pointer::Pointer;
 use super::roll_marks::RollMarks;
 use super::run_views::{Look, ViewCache};
-use super::turns::{Part, Turns};
+use super::turns::{Region, Turns};
 use crate::web::lab::state::LabState;
 use quorarium_core::picture::layouts::description::{Assembled, Description};
 use quorarium_core::picture::layouts::stage::{self, Painter, Stage};
@@ -242,11 +242,11 @@ impl Drawing {
         if let Some(look) = look {
             (look.prepare)(&mut self.views, state, scene, &layout);
         }
-        if self.turns.is_due(Part::Timeline) {
+        if self.turns.is_due(Region::Timeline) {
             self.views.draw(state);
         }
         // The tally and the logs change together with the headline that is about them.
-        if self.turns.is_due(Part::Words) {
+        if self.turns.is_due(Region::Words) {
             self.draw_beside(state, scene, (stage, kind, &layout), (&picture.emphasis, highlights));
         }
         let options = &state.view_options;
@@ -270,7 +270,7 @@ impl Drawing {
         stage::set_tab_stop(&mut shapes, options.selected);
         shapes.splice(0..0, self.views.quorums.iter().cloned());
         highlights.apply(&mut shapes);
-        if !self.turns.is_due(Part::Header) {
+        if !self.turns.is_due(Region::Header) {
             self.keep_captions(&mut shapes);
         }
         self.shapes = Rc::new(shapes);

@@ -10,7 +10,7 @@ use yew::Html;
 
 /// The parts that take turns.
 #[derive(Clone, Copy)]
-pub(crate) enum Part {
+pub(crate) enum Region {
     /// The header, and the countdowns next to the nodes.
     Header,
     /// The headline and its caption, with the tally and the logs.
@@ -20,7 +20,7 @@ pub(crate) enum Part {
     Panel,
 }
 
-const PARTS: usize = Part::Panel as usize + 1;
+const PARTS: usize = Region::Panel as usize + 1;
 
 #[derive(Default)]
 pub(crate) struct Turns {
@@ -42,12 +42,12 @@ impl Turns {
         self.drawn[turn].take();
     }
 
-    pub fn is_due(&self, part: Part) -> bool {
+    pub fn is_due(&self, part: Region) -> bool {
         self.turn.is_none_or(|turn| turn == part as usize)
     }
 
     /// Draws a part if it is due, and otherwise leaves it as it is on the screen.
-    pub fn draw(&self, part: Part, draw: impl FnOnce() -> Html) -> Html {
+    pub fn draw(&self, part: Region, draw: impl FnOnce() -> Html) -> Html {
         memo(self.drawn[part as usize].get_or_init(|| Drawn(Rc::new(draw()))).clone())
     }
 }

@@ -13,7 +13,7 @@ use crate::web::learn::sight::Wanted;
 use crate::web::pace::Pace;
 use crate::web::player::Playable;
 use crate::web::player::page::Destination;
-use quorarium_core::lesson::player::{Player, statements};
+use quorarium_core::lesson::player::{LessonPlayer, statements};
 use quorarium_core::lesson::prose::resolve_target;
 use quorarium_core::picture::parts::target::Target;
 use quorarium_core::session::Session;
@@ -388,7 +388,7 @@ struct Attempt {
 }
 
 impl Attempt {
-    fn of(player: &Player) -> Attempt {
+    fn of(player: &LessonPlayer) -> Attempt {
         let setback = player.setback().filter(|setback| setback.rewind.is_some());
         Attempt {
             reached: player.goals().filter(|(_, goal)| goal.is_reached).count(),

@@ -11,10 +11,10 @@ use crate::web::learn::experiment::experiment;
 use crate::web::learn::figure::Figure;
 use quorarium_core::explain::stall::Wording;
 use quorarium_core::lesson::course::Overview;
-use quorarium_core::lesson::player::{Pending, Player, statements};
+use quorarium_core::lesson::player::{LessonPlayer, Pending, statements};
 use quorarium_core::lesson::{Control, Detail};
 use quorarium_core::picture::parts::target::Target;
-use quorarium_core::scenario::picture_parts::Part;
+use quorarium_core::scenario::picture_parts::PicturePart;
 use quorarium_core::scene::consequences::{rules_off_label, violations_label};
 use quorarium_core::site::link::View;
 use quorarium_engine::protocol::invariant;
@@ -35,7 +35,7 @@ impl LabLesson {
     }
 
     /// Draws the part's figure for one of its places, if it has one.
-    pub(super) fn figure(&self, place: fn(&Figure, &Player) -> Html) -> Html {
+    pub(super) fn figure(&self, place: fn(&Figure, &LessonPlayer) -> Html) -> Html {
         let shown = self.part.reading.shown();
         self.figure.as_ref().map(|figure| place(figure, shown)).unwrap_or_default()
     }
@@ -177,7 +177,7 @@ impl LabLesson {
             pointed_at.extend(reading.pointed_at(session));
             picture.label(reading.labels(session));
         }
-        state.hands_on.hides_timers = !picture.shows(Part::Timers) && is_introduction;
+        state.hands_on.hides_timers = !picture.shows(PicturePart::Timers) && is_introduction;
         state.hands_on.wording = match is_introduction {
             true => Wording::Everyday,
             false if shown.shows_latency() => Wording::Timed,

@@ -2,7 +2,7 @@
 
 use super::super::COURSE;
 use crate::support::noise::Noise;
-use quorarium_core::lesson::player::{Pending, Player, Setback, perform, statements};
+use quorarium_core::lesson::player::{LessonPlayer, Pending, Setback, perform, statements};
 use quorarium_core::lesson::{Do, Lesson};
 use quorarium_core::scenario::parse::parse_line;
 use quorarium_core::session::Session;
@@ -13,7 +13,7 @@ use std::rc::Rc;
 const PATIENCE: u64 = 900;
 
 pub struct Attempt {
-    pub player: Player,
+    pub player: LessonPlayer,
     pub session: Session,
     /// The moves so far, which a failure prints.
     pub moves: Vec<String>,
@@ -30,7 +30,7 @@ impl Clone for Attempt {
 impl Attempt {
     /// Plays a part up to its goals.
     pub fn new(lesson: Rc<Lesson>, part: usize) -> Attempt {
-        let (mut player, mut session) = Player::enter(lesson, part).unwrap();
+        let (mut player, mut session) = LessonPlayer::enter(lesson, part).unwrap();
         while let Pending::Moves(_) | Pending::Question(_) = player.pending() {
             player.go_on(&mut session).unwrap();
         }

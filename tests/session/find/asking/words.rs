@@ -9,7 +9,7 @@ use crate::support::sweep;
 use quorarium_core::catalog::{self, own_rules};
 use quorarium_core::session::Session;
 use quorarium_core::tools::can_this_happen::draft::Draft;
-use quorarium_core::tools::can_this_happen::question::{Question, Subject};
+use quorarium_core::tools::can_this_happen::question::{Question, QuestionSubject};
 use quorarium_core::tools::can_this_happen::search::{Search, Verdict};
 use quorarium_core::tools::can_this_happen::topics::Topics;
 use quorarium_core::tools::find_bug::inquiry::Inquiry;
@@ -358,8 +358,10 @@ fn the_run_of_every_yes_shows_what_the_words_ask() {
         let topics = Topics::of(session.world());
         // A list is made of the single questions, and a question that names an invariant is that invariant.
         let is_asked = |it: &Question| match &it.subject {
-            Subject::Node(name) => !lab.contains("rule off") || topics.nodes.get(1) == Some(name),
-            Subject::Invariant(Some(_)) => false,
+            QuestionSubject::Node(name) => {
+                !lab.contains("rule off") || topics.nodes.get(1) == Some(name)
+            }
+            QuestionSubject::Invariant(Some(_)) => false,
             _ => !it.is_list(),
         };
 

@@ -86,14 +86,14 @@ struct RawEffect<'a> {
 }
 
 /// What an answer is checked against.
-pub struct Reader<'a> {
+pub struct AnswerChecker<'a> {
     pub protocol: &'a Custom,
     pub step: &'a Step<'a>,
     /// The node's previous state with its variables.
     pub before: (&'a Object, Option<&'a Server>),
 }
 
-impl Reader<'_> {
+impl AnswerChecker<'_> {
     pub fn read(&self, text: &str) -> Result<Answer, Fault> {
         let (known, shorter) = KnownLog::take_out(self.before.0, text);
         let raw: RawAnswer = serde_json::from_str(&shorter).map_err(|error| {

@@ -1,6 +1,6 @@
 //! A running node: it turns each input into a question for its code, and the answer into effects on the world.
 
-use super::answer::{Act, Answer, Reader};
+use super::answer::{Act, Answer, AnswerChecker};
 use super::disk::Saved;
 use super::figure_2::Server;
 use super::json::{Object, intern, quoted};
@@ -119,7 +119,7 @@ impl Node {
             return Err(Fault::new("This run has no code for its nodes.", None));
         };
         let answer = code.0.step(&self.question(cause, step, traces))?;
-        Reader { protocol, step, before: (&self.state, self.raft.as_deref()) }.read(&answer)
+        AnswerChecker { protocol, step, before: (&self.state, self.raft.as_deref()) }.read(&answer)
     }
 
     fn question(&self, cause: &Cause, step: &Step, traces: bool) -> String {

@@ -2,7 +2,7 @@
 
 use super::fate::Fate;
 use quorarium_engine::protocol::cluster::NodeId;
-use quorarium_engine::protocol::waiting::{Part, Round};
+use quorarium_engine::protocol::waiting::{Round, RoundPart};
 use quorarium_engine::sim::event::{Event, EventKind};
 use quorarium_engine::sim::history::{CHECKPOINT_EVERY, History};
 use quorarium_engine::sim::network::{Body, Endpoint};
@@ -59,7 +59,7 @@ pub(super) struct Journeys<'r> {
 #[derive(Clone, Copy)]
 pub(super) struct Leg {
     pub voter: NodeId,
-    pub part: Part,
+    pub part: RoundPart,
     pub kind: &'static str,
 }
 
@@ -198,22 +198,22 @@ impl<'r> Journeys<'r> {
         self.of[node.index()].is_reply_unsent = false;
         for (leg, made_in) in Leg::unsent(world, self.round, node) {
             self.note_rejection(leg, made_in);
-            self.of[node.index()].is_reply_unsent |= leg.part == Part::Reply;
+            self.of[node.index()].is_reply_unsent |= leg.part == RoundPart::Reply;
         }
     }
 
     fn note_rejection(&mut self, Leg { voter, part, kind }: Leg, made_in: u64) {
-        if part == Part::Rejection {
+        if part == RoundPart::Rejection {
             self.note(voter, Evidence { fate: Fate::Rejected, step: Some(made_in), kind });
         }
     }
 
     fn note_end(&mut self, Leg { voter, part, kind }: Leg, has_arrived: bool, step: u64) {
         let fate = match (part, has_arrived) {
-            (Part::Request, false) => Fate::RequestLost,
-            (Part::Request, true) => Fate::Received,
-            (Part::Reply, false) => Fate::ReplyLost,
-            (Part::Reply, true) => Fate::NotCounted,
+            (RoundPart::Request, false) => Fate::RequestLost,
+            (RoundPart::Request, true) => Fate::Received,
+            (RoundPart::Reply, false) => Fate::ReplyLost,
+            (RoundPart::Reply, true) => Fate::NotCounted,
             _ => return,
         };
         self.note(voter, Evidence { fate, step: Some(step), kind });

@@ -5,7 +5,7 @@ use super::fate::Fate;
 use super::journeys::{Evidence, Journeys, Leg};
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::headline::{Count, CountKind};
-use quorarium_engine::protocol::waiting::{Part, Round};
+use quorarium_engine::protocol::waiting::{Round, RoundPart};
 use quorarium_engine::sim::event::EventKind;
 use quorarium_engine::sim::history::History;
 use quorarium_engine::sim::world::World;
@@ -172,14 +172,14 @@ fn fate_in_round(
 
     // A leader resends an entry that was rejected, but a rejected vote or ballot is final.
     let is_final = round.count.entry.is_none() && round.count.kind != CountKind::PreVotes;
-    flying(Part::Reply, Fate::ReplyInFlight, Fate::ReplyHeld)
+    flying(RoundPart::Reply, Fate::ReplyInFlight, Fate::ReplyHeld)
         .or_else(|| {
             stopped_at(Fate::Rejected).filter(|_| is_final || round.count.rejected.contains(voter))
         })
         .or_else(fault)
         .or_else(|| fsync(world, round, voter))
         .or_else(|| stopped_at(Fate::ReplyLost))
-        .or_else(|| flying(Part::Request, Fate::RequestInFlight, Fate::RequestHeld))
+        .or_else(|| flying(RoundPart::Request, Fate::RequestInFlight, Fate::RequestHeld))
         .or(furthest)
         .unwrap_or(Evidence::new(Fate::Silent, None))
 }
@@ -194,8 +194,8 @@ fn fsync(world: &World, round: &Round, voter: NodeId) -> Option<Evidence> {
     let own = world.host(voter).disk.syncing.as_ref().filter(|_| voter == round.counter);
 
     own.map(|sync| Evidence::new(Fate::AwaitsFsync, Some(sync.written_in)))
-        .or_else(|| unsent(voter, Part::Reply, Fate::AwaitsFsync))
-        .or_else(|| unsent(round.counter, Part::Request, Fate::RequestUnsent))
+        .or_else(|| unsent(voter, RoundPart::Reply, Fate::AwaitsFsync))
+        .or_else(|| unsent(round.counter, RoundPart::Request, Fate::RequestUnsent))
 }
 
 /// The fault that keeps a node from exchanging messages with the counting node.

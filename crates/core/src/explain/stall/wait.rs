@@ -2,7 +2,7 @@
 
 use super::answer::can_elect;
 use super::trial::{self, Trial};
-use super::{Subject, churn};
+use super::{WaitSubject, churn};
 use crate::scene::decided::is_same_entry;
 use crate::services::dialect::Dialect;
 use quorarium_engine::protocol::cluster::{ClientId, NodeId};
@@ -60,19 +60,19 @@ impl Wait {
         [entry.filter(|_| is_open), leader, task].into_iter().flatten()
     }
 
-    pub(crate) fn of(world: &World, subject: Subject) -> Option<Wait> {
+    pub(crate) fn of(world: &World, subject: WaitSubject) -> Option<Wait> {
         let node = |index| world.cluster().nodes().nth(index);
         match subject {
-            Subject::Headline => Wait::of_headline(world),
-            Subject::Cluster => {
+            WaitSubject::Headline => Wait::of_headline(world),
+            WaitSubject::Cluster => {
                 let all = Wait::all(world);
                 let lasts = |it: &&Wait| matches!(trial::run(world, &[], it), Trial::Lasts);
                 all.iter().find(lasts).or(all.first()).cloned()
             }
-            Subject::BlockedClient => Wait::of_blocked_client(world),
-            Subject::Entry(place, index) => Wait::of_entry(world, node(place)?, index),
-            Subject::Client(client) => Wait::of_client(world, client),
-            Subject::Node(place) => Wait::of_node(world, node(place)?),
+            WaitSubject::BlockedClient => Wait::of_blocked_client(world),
+            WaitSubject::Entry(place, index) => Wait::of_entry(world, node(place)?, index),
+            WaitSubject::Client(client) => Wait::of_client(world, client),
+            WaitSubject::Node(place) => Wait::of_node(world, node(place)?),
         }
     }
 

@@ -8,7 +8,7 @@ use super::remedy::{self, Remedy};
 use super::retries::Retries;
 use super::trial::{self, Trial};
 use super::wait::{Wait, lacks_leader};
-use super::{Subject, cause};
+use super::{WaitSubject, cause};
 use crate::session::Session;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::time::Micros;
@@ -30,7 +30,7 @@ pub struct Stall {
     /// The label of the remedy, if there is one.
     pub remedy: Option<String>,
     /// The question that explains it. Its answer has the remedy for the step at which it is asked.
-    pub subject: Subject,
+    pub subject: WaitSubject,
 }
 
 /// Follows one session. A new session needs a new watch.
@@ -117,8 +117,8 @@ impl StallWatch {
                 Wait::Client(_) if remedies.is_empty() && world.next_due().is_some() => {
                     return None;
                 }
-                Wait::Client(call) => Subject::Client(call.client),
-                _ => Subject::Cluster,
+                Wait::Client(call) => WaitSubject::Client(call.client),
+                _ => WaitSubject::Cluster,
             };
             let mut sentences = cause::of(history, wait, retries, remedies);
             sentences

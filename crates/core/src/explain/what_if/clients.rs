@@ -3,7 +3,7 @@
 use super::change::Change;
 use super::finding::{Finding, Weight};
 use super::progress::can_decide;
-use crate::explain::stall::Subject;
+use crate::explain::stall::WaitSubject;
 use crate::explain::stall::wait::{Wait, client_at, has_leaders, working_leader};
 use crate::services::recipe;
 use quorarium_engine::protocol::cluster::{ClientId, NodeId};
@@ -146,7 +146,9 @@ pub(super) fn results(change: &Change, is_wanted: impl Fn(&Operation) -> bool) -
         let finding = Finding::new(says, Weight::Essential);
         all.push(match state.heard {
             Some(_) => finding.at(change.when(|past| past.clients().get(client) == Some(state))),
-            None => finding.because(why_no_result(change, client)).waiting(Subject::Client(client)),
+            None => {
+                finding.because(why_no_result(change, client)).waiting(WaitSubject::Client(client))
+            }
         });
     }
     all

@@ -1,7 +1,7 @@
 //! One thing that a what-if can say, and the choice of those that fit on the screen.
 
 use super::WhatIf;
-use crate::explain::stall::Subject;
+use crate::explain::stall::WaitSubject;
 use quorarium_engine::translation::tr;
 use quorarium_engine::wording::{sentences, without_period};
 
@@ -28,7 +28,7 @@ pub(super) struct Finding {
     weight: Weight,
     /// The step at which it happened, unless it was true before the reader acted.
     step: Option<u64>,
-    wait: Option<Subject>,
+    wait: Option<WaitSubject>,
     /// True if it already says who the new leader is.
     pub names_leader: bool,
 }
@@ -56,7 +56,7 @@ impl Finding {
     }
 
     /// The same with the wait that Why? explains.
-    pub fn waiting(self, subject: Subject) -> Finding {
+    pub fn waiting(self, subject: WaitSubject) -> Finding {
         Finding { wait: Some(subject), ..self }
     }
 

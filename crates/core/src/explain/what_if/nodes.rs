@@ -5,7 +5,7 @@ use super::finding::{Finding, Weight};
 use super::progress::out_of_earshot;
 use crate::explain::stall::answer::{self, leader_role};
 use crate::explain::stall::wait::{has_leaders, working_leader};
-use crate::explain::stall::{Fate, Subject, roll_call};
+use crate::explain::stall::{Fate, WaitSubject, roll_call};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::consequence::Consequence;
 use quorarium_engine::protocol::headline::in_words;
@@ -211,7 +211,7 @@ fn defeat(change: &Change, node: NodeId, leader: Option<NodeId>) -> Option<Findi
 
     let finding =
         Finding::new(tr!("{node} times out, but is not elected.", node = name), Weight::Essential);
-    Some(finding.because(reason).at(change.span.from + 1).waiting(Subject::Node(node.index())))
+    Some(finding.because(reason).at(change.span.from + 1).waiting(WaitSubject::Node(node.index())))
 }
 
 fn is_in_touch(world: &World, node: NodeId, leader: NodeId) -> bool {

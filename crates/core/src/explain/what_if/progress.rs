@@ -6,7 +6,7 @@ use super::{nodes, proposals};
 use crate::explain::stall::answer::{can_elect, leader_role};
 use crate::explain::stall::retries::Retries;
 use crate::explain::stall::wait::{Wait, has_leaders, lacks_leader, working_leader};
-use crate::explain::stall::{Subject, cause, remedy};
+use crate::explain::stall::{WaitSubject, cause, remedy};
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::command::in_sentence;
 use quorarium_engine::protocol::consequence::Consequence;
@@ -78,7 +78,7 @@ pub(super) fn can_decide(world: &World) -> bool {
 pub(super) fn obstacle(change: &Change, settles: bool) -> Option<Finding> {
     let world = change.after;
     if !can_decide(world) {
-        return Some(no_quorum(change).waiting(Subject::Cluster));
+        return Some(no_quorum(change).waiting(WaitSubject::Cluster));
     }
     if !settles {
         return Some(endless_elections(change));
@@ -120,7 +120,7 @@ pub(super) fn stalled(change: &Change, says: String, wait: &Wait) -> Finding {
     let retries = Retries::read(history, wait);
     let remedies = remedy::find(change.after, wait, &retries);
     let causes = cause::of(history, wait, &retries, &remedies);
-    Finding::new(says, Weight::Essential).because(causes.join(" ")).waiting(Subject::Cluster)
+    Finding::new(says, Weight::Essential).because(causes.join(" ")).waiting(WaitSubject::Cluster)
 }
 
 fn no_quorum(change: &Change) -> Finding {

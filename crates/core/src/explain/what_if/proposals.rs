@@ -3,7 +3,7 @@
 use super::change::Change;
 use super::finding::{Finding, Weight};
 use super::progress::{can_decide, stalled};
-use crate::explain::stall::Subject;
+use crate::explain::stall::WaitSubject;
 use crate::explain::stall::cause::names;
 use crate::explain::stall::wait::Wait;
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
@@ -169,7 +169,7 @@ fn nothing_chosen(change: &Change) -> Option<Finding> {
             nodes = names(world, holders)
         );
     }
-    Some(Finding::new(says, Weight::Essential).because(reason.trim()).waiting(Subject::Cluster))
+    Some(Finding::new(says, Weight::Essential).because(reason.trim()).waiting(WaitSubject::Cluster))
 }
 
 /// A proposer that is stuck, although another one could succeed.
@@ -182,7 +182,7 @@ fn cut_off(change: &Change, node: NodeId, proposal: &ProposalView) -> Option<Fin
         proposer = change.name(node),
         quorum = change.quorum()
     );
-    Some(Finding::new(says, Weight::Essential).waiting(Subject::Node(node.index())))
+    Some(Finding::new(says, Weight::Essential).waiting(WaitSubject::Node(node.index())))
 }
 
 /// An acceptor that has restarted with the value that it had accepted.

@@ -4,7 +4,7 @@ use super::change::Change;
 use super::finding::{Finding, Weight};
 use super::progress::can_decide;
 use super::{Wording, clients};
-use crate::explain::stall::Subject;
+use crate::explain::stall::WaitSubject;
 use crate::explain::stall::cause::names;
 use crate::explain::stall::client::{is_committed, is_in_flight};
 use crate::explain::stall::wait::{committed_at, has_entry, working_leader};
@@ -263,7 +263,7 @@ fn finding(change: &Change, fate: Fate, writes: &[Write]) -> Finding {
     }
     let finding = match (fate, first.call) {
         (Fate::Stored(_) | Fate::Missing, Some(call)) => {
-            finding.waiting(Subject::Client(call.client))
+            finding.waiting(WaitSubject::Client(call.client))
         }
         _ => finding,
     };

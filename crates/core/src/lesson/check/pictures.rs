@@ -2,7 +2,7 @@
 //! picture can show each invitation.
 
 use crate::lesson::Block;
-use crate::lesson::player::{Pending, PlayError, Player, ShownBlock};
+use crate::lesson::player::{LessonPlayer, Pending, PlayError, ShownBlock};
 use crate::picture::layouts::invitation;
 use crate::picture::marks::emphasis::Emphasis;
 use crate::scenario::diagnostic::Diagnostic;
@@ -29,7 +29,7 @@ struct Applied {
 impl Pictures {
     /// Looks at the picture while the reader pauses. A block that has just been replaced is
     /// included, because it applied to the moves that led here.
-    pub fn observe(&mut self, player: &Player, session: &dyn Simulation) {
+    pub fn observe(&mut self, player: &LessonPlayer, session: &dyn Simulation) {
         let Some(picture) = player.picture() else { return };
         let Some(scene) = session.scene() else { return };
         if let Some(last) = self.applied.last_mut() {
@@ -54,7 +54,7 @@ impl Pictures {
     }
 
     /// Looks at the move that the waiting script hands to the reader.
-    pub fn note_invitation(&mut self, player: &Player, session: &dyn Simulation) {
+    pub fn note_invitation(&mut self, player: &LessonPlayer, session: &dyn Simulation) {
         if let Pending::Moves(block) = player.pending()
             && let Some(session) = session.as_session()
             && let Some((offer, statement)) = player.invitation()

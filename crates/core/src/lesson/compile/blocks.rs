@@ -69,7 +69,7 @@ fn one_step() -> Spanned<String> {
 }
 
 /// Reads the parts of one file.
-pub(super) struct Reader<'t> {
+pub(super) struct BlockReader<'t> {
     /// The lines of the file.
     pub(super) lines: Vec<&'t str>,
     /// Node names that the prose may show in bold, because they do not depend on the run.
@@ -102,16 +102,16 @@ pub(super) struct Reader<'t> {
     pub(super) wrong: Vec<Diagnostic>,
 }
 
-impl<'t> Reader<'t> {
+impl<'t> BlockReader<'t> {
     /// A reader of this file.
     pub fn new(
         text: &'t str,
         beside: Beside<'t>,
         constants: Vec<String>,
         wrong: Vec<Diagnostic>,
-    ) -> Reader<'t> {
+    ) -> BlockReader<'t> {
         let introduced = Introduced::by(text);
-        Reader {
+        BlockReader {
             lines: text.lines().collect(),
             constants,
             names: Vec::new(),
@@ -132,7 +132,7 @@ impl<'t> Reader<'t> {
     }
 }
 
-impl Reader<'_> {
+impl BlockReader<'_> {
     /// Adds an error on a line.
     pub fn complain(&mut self, line: u32, message: impl Into<String>) {
         self.wrong.push(Diagnostic::of_line(line, message));

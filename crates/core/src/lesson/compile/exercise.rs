@@ -8,7 +8,7 @@ pub use code::CodeOrigin;
 use super::super::markdown::{RawBlock, RawPart};
 use super::super::prose::Prose;
 use super::super::{Block, Part};
-use super::blocks::Reader;
+use super::blocks::BlockReader;
 use super::{BlockLines, PartLines, lines};
 use crate::lesson::exercise::Exercise;
 use crate::scenario::word::did_you_mean;
@@ -94,7 +94,7 @@ pub(super) fn is_piece(info: &str) -> bool {
     PIECES.contains(&without_language(info))
 }
 
-impl Reader<'_> {
+impl BlockReader<'_> {
     pub(super) fn exercise_part(&mut self, raw: RawPart) -> (Part, PartLines) {
         let (mut blocks, mut pieces) = (Vec::new(), Pieces(Vec::new()));
         for (line, block) in raw.blocks {

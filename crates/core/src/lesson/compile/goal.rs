@@ -2,7 +2,7 @@
 
 use super::super::prose::Text;
 use super::super::{Block, Do};
-use super::blocks::{Reader, before_statements};
+use super::blocks::{BlockReader, before_statements};
 use super::lines;
 use crate::scenario::grammar;
 use serde::de::value::SeqAccessDeserializer;
@@ -69,7 +69,7 @@ impl<'de> Visitor<'de> for LostVisitor {
     }
 }
 
-impl Reader<'_> {
+impl BlockReader<'_> {
     /// A goal, and the line before the statements of its solution.
     pub(super) fn goal(&mut self, read: DoText, text: &str, line: u32) -> (Block, u32) {
         let at = |span: Range<usize>| line + 1 + lines(text, span.start);

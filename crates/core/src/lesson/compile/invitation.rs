@@ -1,6 +1,6 @@
 //! Checks that each `invite` of a lesson stands between a stop and an action.
 
-use super::blocks::Reader;
+use super::blocks::BlockReader;
 use crate::lesson::Block;
 use crate::lesson::player::statements;
 use crate::scenario::invitation::{self, Invitation};
@@ -8,7 +8,7 @@ use crate::scenario::parse::{parse_line, parse_statement};
 
 const MISPLACED: &str = "`invite` belongs to a stop: make it the first line of a scenario block that directly follows a caption or a paragraph in the same part";
 
-impl Reader<'_> {
+impl BlockReader<'_> {
     /// Checks the statements that begin after the line `before`. `above` has the part's earlier blocks, if they are a scenario block.
     pub(super) fn check_invitations(&mut self, text: &str, before: u32, above: &[Block]) {
         let lines = Vec::from_iter(statements(text));

@@ -2,10 +2,10 @@
 
 use super::super::course::lessons;
 use super::super::prose::{Inline, LinkTarget, Prose, Text, targets};
-use super::blocks::Reader;
+use super::blocks::BlockReader;
 use crate::scenario::condition::{Condition, Expr};
 
-impl Reader<'_> {
+impl BlockReader<'_> {
     /// Reads a piece of prose that begins on a line.
     pub fn proof_read(&mut self, prose: &Prose, line: u32) {
         for text in prose.texts() {

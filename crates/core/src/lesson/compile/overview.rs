@@ -3,7 +3,7 @@
 use super::super::overview::belongs_to_caption;
 use super::super::{Block, Detail, Layout};
 use super::BlockLines;
-use super::blocks::Reader;
+use super::blocks::BlockReader;
 use crate::lesson::overview::Overview;
 use crate::lesson::style::PERSON;
 use crate::session::resolving::resolve::client_of;
@@ -32,7 +32,7 @@ pub(super) struct ColumnText {
     plain: Vec<usize>,
 }
 
-impl Reader<'_> {
+impl BlockReader<'_> {
     pub(super) fn overview(&mut self, text: OverviewText, line: u32) -> Block {
         for command in &text.writes {
             self.moves(&format!("request {command}"), line);

@@ -2,7 +2,7 @@
 
 use super::super::prose::{Inline, plain};
 use super::super::{Block, Control, Picture};
-use super::blocks::Reader;
+use super::blocks::BlockReader;
 use crate::picture::charts::diagram::{DIAGRAMS, Diagram};
 use crate::picture::marks::emphasis::ABOUT;
 use crate::scenario::word::did_you_mean;
@@ -25,7 +25,7 @@ pub(super) struct PictureText {
     about: Option<String>,
 }
 
-impl Reader<'_> {
+impl BlockReader<'_> {
     pub(super) fn picture(&mut self, text: PictureText, line: u32) -> Block {
         // The subject is stored as an extra, so the format of compiled lessons stays the same.
         let PictureText { count, show, hide, about } = text;

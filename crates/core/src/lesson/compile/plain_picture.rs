@@ -1,7 +1,7 @@
 //! Compiles what a `picture` block shows and hides in the plain picture.
 
 use super::BlockLines;
-use super::blocks::Reader;
+use super::blocks::BlockReader;
 use crate::lesson::overview::Kind;
 use crate::lesson::picture::{NODE, VARIABLE, WITH, WITHOUT};
 use crate::lesson::prose::plain;
@@ -21,7 +21,7 @@ const VARIABLES_MAX: usize = 2;
 /// The first words of the extras that the full picture has too.
 const COMMON: [&str; 7] = ["about", "index", "range", "latency", "history", "dots", "space-time"];
 
-impl Reader<'_> {
+impl BlockReader<'_> {
     /// Follows a statement that chooses the picture.
     pub(super) fn note_picture(&mut self, statement: &Statement) {
         self.chosen_picture = match statement {
@@ -71,7 +71,7 @@ impl Reader<'_> {
         }
 
         let mut parts = picture_parts::Parts::default();
-        for part in show.iter().filter_map(|word| picture_parts::Part::named(word)) {
+        for part in show.iter().filter_map(|word| picture_parts::PicturePart::named(word)) {
             part.add_to(&mut parts).unwrap_or_else(|message| self.complain(line, message));
         }
         if extras.iter().filter(|it| it.starts_with(VARIABLE)).count() > VARIABLES_MAX {
@@ -106,7 +106,7 @@ impl Reader<'_> {
 fn detail(word: &str) -> Option<&'static str> {
     let word = if word == "timers" { Detail::Waits.name() } else { word };
     let details = Detail::IN_OVERVIEW.iter().map(|detail| detail.name());
-    details.chain(picture_parts::Part::words()).find(|name| *name == word)
+    details.chain(picture_parts::PicturePart::words()).find(|name| *name == word)
 }
 
 fn shown(word: &str, scene: &Scene) -> Result<String, String> {
@@ -114,7 +114,7 @@ fn shown(word: &str, scene: &Scene) -> Result<String, String> {
         true => Ok(()),
         false => Err(format!("cannot show \"{word}\", because there is no node {name}")),
     };
-    if let Some(part) = picture_parts::Part::named(word) {
+    if let Some(part) = picture_parts::PicturePart::named(word) {
         let (has_kubernetes, has_members) =
             (scene.kubectl().is_some(), !scene.outlines().is_empty());
         let available = subject_parts(scene.picture, scene.leadership, has_kubernetes, has_members);
@@ -148,7 +148,7 @@ fn hidden(word: &str, scene: &Scene) -> Result<String, String> {
         scene.nodes.iter().any(|it| it.name == word && it.part.is_some_and(|part| !part.sized));
     let is_log = scene.members().any(|node| node.has_log && log_owner(word) == Some(&*node.name));
     if detail(word).is_none() && !is_optional_node && !is_log {
-        let others = Vec::from_iter(picture_parts::Part::words()).join(", ");
+        let others = Vec::from_iter(picture_parts::PicturePart::words()).join(", ");
         return Err(format!(
             "cannot hide \"{word}\": use {others}, a server's log such as B.log, or the name of a proposer or a learner"
         ));

@@ -1,7 +1,7 @@
 //! Compiles a `slider` block.
 
 use super::super::{Block, Slider, SliderValue};
-use super::blocks::{Reader, before_statements};
+use super::blocks::{BlockReader, before_statements};
 use super::lines;
 use serde::Deserialize;
 use std::ops::{Range, RangeInclusive};
@@ -21,7 +21,7 @@ pub(super) struct SliderText {
     reading: Option<Spanned<String>>,
 }
 
-impl Reader<'_> {
+impl BlockReader<'_> {
     pub(super) fn slider(&mut self, read: SliderText, text: &str, line: u32) -> Block {
         let at = |span: Range<usize>| line + 1 + lines(text, span.start);
         self.reject_on_multi_raft("slider", line);

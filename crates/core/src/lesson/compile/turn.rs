@@ -2,7 +2,7 @@
 
 use super::super::Block;
 use super::super::player::statements;
-use super::blocks::Reader;
+use super::blocks::BlockReader;
 use crate::scenario::parse::parse_line;
 use crate::scenario::phrase::{MessageVerb, NodeVerb};
 use crate::scenario::statement::Statement;
@@ -11,7 +11,7 @@ use crate::scenario::word::did_you_mean;
 /// The word that stands for whichever node leads.
 const LEADER: &str = "leader";
 
-impl Reader<'_> {
+impl BlockReader<'_> {
     /// A turn may be empty, for a goal at which the reader delivers each message.
     pub(super) fn turn(&mut self, text: &str, line: u32) -> Block {
         if self.is_on_multi_raft() {

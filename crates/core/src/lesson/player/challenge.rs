@@ -4,7 +4,7 @@
 
 use super::resuming::{parse_point, print_point};
 use super::script::{holds, numbered};
-use super::{PlayError, Player, ReaderAction, actions_since};
+use super::{LessonPlayer, PlayError, ReaderAction, actions_since};
 use crate::lesson::Block;
 use crate::lesson::solution::parsed;
 use crate::scenario::diagnostic::Diagnostic;
@@ -42,7 +42,7 @@ struct Played {
     reached: Vec<usize>,
 }
 
-impl Player {
+impl LessonPlayer {
     /// True if the part's goals are played in turns.
     pub fn has_turn(&self) -> bool {
         self.turn_block().is_some()
@@ -66,7 +66,7 @@ impl Player {
         self.turn_block().map(|(_, text)| numbered(text).collect())
     }
 
-    /// Performs a move and the turn. [`Player::update_goals`] then records the goals that hold. An error of the move has no block.
+    /// Performs a move and the turn. [`LessonPlayer::update_goals`] then records the goals that hold. An error of the move has no block.
     pub fn make_move(&mut self, action: &Statement, run: &mut Session) -> Result<(), PlayError> {
         self.forget_undone_moves(run);
         let (part, start) = (self.part, HistoryPoint::of(run.world()));

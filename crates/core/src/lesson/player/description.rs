@@ -1,12 +1,12 @@
 //! Describes a lesson's picture at the reader's place.
 
-use super::{Pending, Player, statements};
+use super::{LessonPlayer, Pending, statements};
 use crate::lesson::picture::{NODE, VARIABLE, WITH, WITHOUT};
 use crate::lesson::{Block, Detail, Picture};
 use crate::picture::layouts::description::Description;
 use crate::scenario::drawing::{PictureChoice, PictureKind};
 use crate::scenario::parse::parse_statement;
-use crate::scenario::picture_parts::{Part, Parts};
+use crate::scenario::picture_parts::{Parts, PicturePart};
 use crate::scenario::statement::Statement;
 use crate::scene::plain_settings::{LABELS, PlainSettings, log_owner};
 use crate::scene::reserved::Reserved;
@@ -14,23 +14,29 @@ use crate::session::Session;
 use quorarium_engine::sim::history::AnnotationKind;
 
 /// The part that each of a lesson's details stands for.
-const DETAILS: [(Detail, Part); 7] = [
-    (Detail::Count, Part::Count),
-    (Detail::Waits, Part::Timers),
-    (Detail::Terms, Part::Terms),
-    (Detail::Logs, Part::Logs),
-    (Detail::Roles, Part::Roles),
-    (Detail::Heartbeats, Part::Heartbeats),
-    (Detail::Indexes, Part::Indexes),
+const DETAILS: [(Detail, PicturePart); 7] = [
+    (Detail::Count, PicturePart::Count),
+    (Detail::Waits, PicturePart::Timers),
+    (Detail::Terms, PicturePart::Terms),
+    (Detail::Logs, PicturePart::Logs),
+    (Detail::Roles, PicturePart::Roles),
+    (Detail::Heartbeats, PicturePart::Heartbeats),
+    (Detail::Indexes, PicturePart::Indexes),
 ];
 
 /// A lesson's text explains the notation, so its own picture needs few labels, and can show more of the protocol.
-const EXPLAINED: Parts = Parts::of(&[Part::NoOps, Part::Promises, Part::Values, Part::Stores]);
+const EXPLAINED: Parts = Parts::of(&[
+    PicturePart::NoOps,
+    PicturePart::Promises,
+    PicturePart::Values,
+    PicturePart::Stores,
+]);
 
 /// What a lesson's picture has even if its scenario chooses the parts.
-const ALWAYS: Parts = Parts::of(&[Part::EntryTerms, Part::LatestCard, Part::Latency]);
+const ALWAYS: Parts =
+    Parts::of(&[PicturePart::EntryTerms, PicturePart::LatestCard, PicturePart::Latency]);
 
-impl Player {
+impl LessonPlayer {
     /// True if this lesson takes a detail as known or has introduced it, or if the present picture asks for it.
     pub fn has_introduced(&self, detail: Detail) -> bool {
         let asks = |picture: &Picture| {
@@ -54,7 +60,7 @@ impl Player {
         let kind = match self.scenarios_choice(session) {
             // The plain picture marks quorums only within configurations.
             _ if self.outlines_quorums()
-                && !self.parts_before_hiding(session).has(Part::Configurations) =>
+                && !self.parts_before_hiding(session).has(PicturePart::Configurations) =>
             {
                 PictureKind::Full
             }
@@ -69,7 +75,9 @@ impl Player {
 
         let mut settings = self.plain_settings(session);
         settings.reserved = self.reserved.get_or_init(|| self.rehearse()).clone();
-        settings.parts.set(Part::TermColors, settings.reserved.parts.has(Part::TermColors));
+        settings
+            .parts
+            .set(PicturePart::TermColors, settings.reserved.parts.has(PicturePart::TermColors));
         Description::new(kind, self.emphasis(), settings)
     }
 
@@ -105,13 +113,13 @@ impl Player {
                 (None, None) => hidden_nodes.push(word.clone()),
             }
             if word == Detail::Terms.name() {
-                parts.set(Part::EntryTerms, false);
+                parts.set(PicturePart::EntryTerms, false);
             }
         }
 
         // Below a caption, a diagram takes the place of the logs and the variables.
         let is_covered = self.is_table_covered();
-        parts.set(Part::Logs, parts.has(Part::Logs) && !is_covered);
+        parts.set(PicturePart::Logs, parts.has(PicturePart::Logs) && !is_covered);
 
         PlainSettings {
             parts,
@@ -153,12 +161,12 @@ impl Player {
                 parts.set(part, true);
             });
             if has_parts && picture.emphasis().is_ok_and(|emphasis| emphasis.names_count()) {
-                parts.set(Part::Count, true);
+                parts.set(PicturePart::Count, true);
             }
         }
 
-        parts.set(Part::Targets, self.pending() == Pending::Goals);
-        parts.set(Part::Answers, !matches!(self.pending(), Pending::Question(_)));
+        parts.set(PicturePart::Targets, self.pending() == Pending::Goals);
+        parts.set(PicturePart::Answers, !matches!(self.pending(), Pending::Question(_)));
         parts
     }
 
@@ -173,7 +181,7 @@ impl Player {
                 statements(text).any(|(_, line)| match parse_statement(line) {
                     Ok(Statement::Annotation(AnnotationKind::Picture, words)) => {
                         PictureChoice::parse(&words)
-                            .is_ok_and(|choice| choice.parts.has(Part::Terms))
+                            .is_ok_and(|choice| choice.parts.has(PicturePart::Terms))
                     }
                     _ => false,
                 })
@@ -191,8 +199,9 @@ impl Player {
     /// because the reader's run reports it.
     fn rehearse(&self) -> Reserved {
         let mut reserved = Reserved::default();
-        reserved.parts.set(Part::TermColors, self.ever_shows_terms());
-        let Ok((mut player, mut session)) = Player::enter(self.lesson.clone(), self.part) else {
+        reserved.parts.set(PicturePart::TermColors, self.ever_shows_terms());
+        let Ok((mut player, mut session)) = LessonPlayer::enter(self.lesson.clone(), self.part)
+        else {
             return reserved;
         };
         reserved.absent = session.world().cluster().names().to_vec();
@@ -222,15 +231,18 @@ impl Player {
     /// Makes room for the picture at this place.
     fn reserve(&self, reserved: &mut Reserved, session: &Session) {
         let PlainSettings { mut parts, variables, hidden_nodes, .. } = self.plain_settings(session);
-        let has_store = parts.has(Part::Stores) && session.scene().has_stored_value();
-        parts.set(Part::Logs, parts.has(Part::Logs) || has_store || self.is_table_covered());
+        let has_store = parts.has(PicturePart::Stores) && session.scene().has_stored_value();
+        parts.set(
+            PicturePart::Logs,
+            parts.has(PicturePart::Logs) || has_store || self.is_table_covered(),
+        );
 
-        reserved.include(session, parts.has(Part::Clients));
+        reserved.include(session, parts.has(PicturePart::Clients));
         reserved.parts = reserved.parts.and(parts);
-        if parts.has(Part::Configurations) {
+        if parts.has(PicturePart::Configurations) {
             reserved.include_voters(session);
         }
-        if parts.has(Part::Indexes) {
+        if parts.has(PicturePart::Indexes) {
             let scene = session.scene();
             let ends =
                 scene.members().filter_map(|node| Some(node.latest_view()?.log.last()?.index));
@@ -244,7 +256,7 @@ impl Player {
 }
 
 /// The part that a word of `show` or `hide` stands for.
-fn part_named(word: &str) -> Option<Part> {
+fn part_named(word: &str) -> Option<PicturePart> {
     let detail = DETAILS.into_iter().find(|(detail, _)| detail.name() == word);
-    detail.map(|(_, part)| part).or(Part::named(word))
+    detail.map(|(_, part)| part).or(PicturePart::named(word))
 }

@@ -2,11 +2,11 @@
 
 use super::super::prose::{Text, filled};
 use super::super::{Block, Slider};
-use super::{Headline, PlayError, Player, ShownBlock, perform};
+use super::{Headline, LessonPlayer, PlayError, ShownBlock, perform};
 use crate::session::Session;
 use crate::session::running::simulation::Simulation;
 
-impl Player {
+impl LessonPlayer {
     /// The step at which the script waits, or from which the open goals are attempted.
     pub fn stop(&self) -> u64 {
         self.stop.at.step

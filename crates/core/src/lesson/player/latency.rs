@@ -1,14 +1,15 @@
 //! Finds the scale of a part's latency diagram.
 
-use super::{Player, perform};
+use super::{LessonPlayer, perform};
 use crate::session::Session;
 use quorarium_engine::protocol::time::Micros;
 
-impl Player {
+impl LessonPlayer {
     /// The latency of the slowest write that the part's script, its slider or its goals' buttons lead to. A diagram with this
     /// scale gets longer and shorter with its write. An error only ends the search early, because the reader's run reports it.
     pub fn longest_write(&self) -> Micros {
-        let Ok((mut player, mut session)) = Player::enter(self.lesson.clone(), self.part) else {
+        let Ok((mut player, mut session)) = LessonPlayer::enter(self.lesson.clone(), self.part)
+        else {
             return Micros::ZERO;
         };
         let latency = |session: &Session| session.world().meter().latency();

@@ -3,7 +3,7 @@
 //! A record names questions and goals by the positions of their blocks, which change with every new paragraph.
 
 use super::resuming::parse_point;
-use super::{Pending, Player, ShownBlock};
+use super::{LessonPlayer, Pending, ShownBlock};
 use crate::lesson::reading::Run;
 use crate::lesson::{Block, course};
 use crate::session::running::simulation::Simulation;
@@ -41,7 +41,7 @@ const OTHER_QUESTIONS: &[(&str, &[usize])] = &[
     ("raft-retries", &[6, 7]),
 ];
 
-impl Player {
+impl LessonPlayer {
     /// The record with the positions that its blocks have now. Returns `None` if it fits already, or if the script no longer
     /// reaches the state at which the reader stopped, unless the lesson is a built-in one. `open` opens the text of the reader's run.
     pub fn migrate<S: Run>(&self, record: &Query, open: fn(&str) -> Option<S>) -> Option<Query> {
@@ -61,7 +61,8 @@ impl Player {
         run.add_names(self.lesson.names());
         let has_acted = run.point().is_beyond(&parse_point(&record.parsed::<String>("stop")?)?);
 
-        let (player, mut script) = Player::enter_on::<S>(self.lesson.clone(), self.part).ok()?;
+        let (player, mut script) =
+            LessonPlayer::enter_on::<S>(self.lesson.clone(), self.part).ok()?;
         let at_stop = player.at_stop_of(record, &mut script, &mut run);
         let adopted = at_stop.map(|player| player.adopt(record));
 
@@ -81,7 +82,7 @@ impl Player {
     fn restage<S: Run>(&self, record: &Query, has_acted: bool) -> Option<Query> {
         course::lessons().find(|entry| entry.id == self.lesson.id)?;
         let (mut player, mut script) =
-            Player::enter_on::<S>(self.lesson.clone(), self.part).ok()?;
+            LessonPlayer::enter_on::<S>(self.lesson.clone(), self.part).ok()?;
 
         for question in seen_questions(record) {
             while matches!(player.pending(), Pending::Moves(_)) {
@@ -113,7 +114,7 @@ impl Player {
         record: &Query,
         script: &mut dyn Simulation,
         run: &mut dyn Simulation,
-    ) -> Option<Player> {
+    ) -> Option<LessonPlayer> {
         let point = parse_point(&record.parsed::<String>("from").or(record.parsed("stop"))?)?;
         run.return_to(&point).ok()?;
 

@@ -1,12 +1,12 @@
 //! Finds the message and the fields that a lesson's text names, so that the picture can draw them.
 
-use super::{Outcome, Player, ShownBlock};
+use super::{LessonPlayer, Outcome, ShownBlock};
 use crate::lesson::Block;
 use crate::lesson::prose::{Inline, LinkTarget, Text, plain, targets};
 use crate::scenario::subject::Subject;
 use crate::scene::plain_settings::{field_names, named_indexes};
 
-impl Player {
+impl LessonPlayer {
     /// The blocks about the present state of the run.
     fn since_last_move(&self) -> &[ShownBlock] {
         &self.seen[self.seen.iter().rposition(ShownBlock::has_moved).map_or(0, |at| at + 1)..]

@@ -1,6 +1,6 @@
 //! Compares how far the script has come with the places in a part's text.
 
-use super::{Pending, Player, ShownBlock, statements};
+use super::{LessonPlayer, Pending, ShownBlock, statements};
 use crate::lesson::overview::{self, Stop};
 use crate::lesson::passage::{Kind, Passage};
 use crate::lesson::prose::plain;
@@ -14,7 +14,7 @@ use crate::session::running::simulation::Simulation;
 use quorarium_engine::protocol::command::Operation;
 use quorarium_engine::sim::action::Action;
 
-impl Player {
+impl LessonPlayer {
     /// True if the script has come as far as this stop.
     pub fn has_reached(&self, stop: &Stop) -> bool {
         let is_open =

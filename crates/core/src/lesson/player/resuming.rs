@@ -3,7 +3,7 @@
 //! A record holds only what the reader did. The texts and the right answers come from playing the
 //! author's script again.
 
-use super::{Pending, Player, ShownBlock};
+use super::{LessonPlayer, Pending, ShownBlock};
 use crate::lesson::Block;
 use crate::session::past::bookmark::{Bookmark, BranchPoint};
 use crate::session::running::simulation::Simulation;
@@ -11,7 +11,7 @@ use crate::site::link::Query;
 use quorarium_engine::protocol::digest::Digest;
 use quorarium_engine::sim::history::HistoryPoint;
 
-impl Player {
+impl LessonPlayer {
     /// True if the reader has continued, chosen an answer, or made any progress with a goal.
     pub fn has_begun(&self) -> bool {
         self.seen.iter().any(|block| match block {
@@ -22,7 +22,7 @@ impl Player {
         })
     }
 
-    /// What [`Player::resume`] needs, apart from the text of the run.
+    /// What [`LessonPlayer::resume`] needs, apart from the text of the run.
     pub fn record(&self, run: &dyn Simulation) -> Query {
         let print_point = |point: &BranchPoint| print_point(point, run);
 

@@ -4,7 +4,7 @@ use super::super::prose::{Inline, Text, filled};
 use super::rewind::{self, Rewind, actions_since, copy_at};
 use super::script::holds;
 use super::trial::{Trials, statements_of};
-use super::{PlayError, Player, ShownBlock};
+use super::{LessonPlayer, PlayError, ShownBlock};
 use crate::scenario::statement::Statement;
 use crate::session::Session;
 use crate::session::past::bookmark::BranchPoint;
@@ -66,8 +66,8 @@ enum Trouble {
     Idle(usize),
 }
 
-impl Player {
-    /// What the last [`Player::review`] has found.
+impl LessonPlayer {
+    /// What the last [`LessonPlayer::review`] has found.
     pub fn setback(&self) -> Option<&Setback> {
         self.review.as_ref()?.setback.as_ref()
     }
@@ -77,7 +77,7 @@ impl Player {
         self.setback().is_some_and(|it| it.repair.is_none())
     }
 
-    /// Judges the attempt, after [`Player::update_goals`]. `stall` is the reason why the cluster makes no progress, if the page
+    /// Judges the attempt, after [`LessonPlayer::update_goals`]. `stall` is the reason why the cluster makes no progress, if the page
     /// has found one. During playback, a judgment is kept until the reader acts or another condition applies.
     pub fn review(&mut self, run: &Session, stall: Option<&str>, is_playing: bool) {
         let previous = self.review.take();

@@ -2,7 +2,7 @@
 
 use super::super::prose::resolve_target;
 use super::super::{Block, Control, Detail, Picture};
-use super::{Pending, Player, ShownBlock};
+use super::{LessonPlayer, Pending, ShownBlock};
 use crate::lesson::overview::belongs_to_caption;
 use crate::picture::marks::emphasis::Emphasis;
 use crate::picture::parts::target::Target;
@@ -10,7 +10,7 @@ use crate::session::Session;
 use crate::site::link::View;
 use quorarium_engine::multi_raft::descriptor::RangeId;
 
-impl Player {
+impl LessonPlayer {
     /// The targets in the current scene that the open question or goal is about.
     pub fn focus(&self, session: &Session) -> Vec<Target> {
         let focus = match (self.pending(), self.seen.last()) {

@@ -6,7 +6,7 @@
 use super::{Answer, Reading, Run};
 use crate::lesson::Block;
 use crate::lesson::passage::{Kind, Passage};
-use crate::lesson::player::{Pending, Player};
+use crate::lesson::player::{LessonPlayer, Pending};
 use crate::lesson::prose::{Prose, Text, plain};
 use crate::session::running::simulation::Simulation;
 use crate::site::link::Query;
@@ -111,7 +111,8 @@ impl Reading {
         let lesson = self.player.lesson().clone();
         let mut run = R::from_text(&record.parsed::<String>("run")?)?;
         run.add_names(lesson.names());
-        let (mut player, mut script) = Player::enter_on::<R>(lesson, self.player.part()).ok()?;
+        let (mut player, mut script) =
+            LessonPlayer::enter_on::<R>(lesson, self.player.part()).ok()?;
         player.resume(record, &mut script, &mut run).then_some(())?;
 
         self.solved = player.goals().filter(|(_, goal)| goal.is_reached).count();

@@ -16,7 +16,7 @@ use crate::picture::parts::viewpoint::Seen;
 use crate::picture::parts::{count, tally};
 use crate::picture::{Anchor, Form, Point, Shape};
 use crate::scene::{NodeScene, Scene};
-use columns::{Column, Subject};
+use columns::{Column, ShownCertificate};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::headline::Count;
 use quorarium_engine::protocol::inspect::Signatures;
@@ -113,7 +113,7 @@ fn row(scene: &Scene, layout: &Layout, place: usize, columns: &[Column]) -> Shap
 }
 
 /// Describes a node's certificates as text.
-fn words(scene: &Scene, node: &NodeScene, subjects: &[Subject]) -> String {
+fn words(scene: &Scene, node: &NodeScene, subjects: &[ShownCertificate]) -> String {
     let one = |&Signatures { title, signers, needed, .. }: &Signatures| {
         let names =
             Vec::from_iter(signers.iter().map(|it| &*scene.nodes[it.index()].name)).join(", ");

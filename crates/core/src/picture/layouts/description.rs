@@ -11,7 +11,7 @@ use crate::picture::parts::target::Target;
 use crate::picture::parts::viewpoint::{Seen, StageParams};
 use crate::picture::{Frame, Shape};
 use crate::scenario::drawing::{PictureChoice, PictureKind};
-use crate::scenario::picture_parts::{Part, Parts};
+use crate::scenario::picture_parts::{Parts, PicturePart};
 use crate::scenario::subject::Subject;
 use crate::scene::Scene;
 use crate::scene::plain_settings::{CitedEntry, PlainSettings};
@@ -19,12 +19,12 @@ use crate::session::Session;
 
 /// What a reader needs in order to see what an action does, and what will happen next.
 const FOR_ACTING: Parts = Parts::BASIC.and(Parts::of(&[
-    Part::Roles,
-    Part::Logs,
-    Part::Timers,
-    Part::Heartbeats,
-    Part::Targets,
-    Part::Answers,
+    PicturePart::Roles,
+    PicturePart::Logs,
+    PicturePart::Timers,
+    PicturePart::Heartbeats,
+    PicturePart::Targets,
+    PicturePart::Answers,
 ]));
 
 /// What the picture of a step shows.
@@ -77,7 +77,7 @@ impl Description {
         let choice = session.picture(caption);
         let mut settings = session.plain_settings(choice.parts);
         let counts = emphasis.subject.as_ref().and_then(Subject::count).is_some();
-        settings.parts.set(Part::Count, counts || choice.parts.has(Part::Count));
+        settings.parts.set(PicturePart::Count, counts || choice.parts.has(PicturePart::Count));
         Description::new(choice.kind, emphasis, settings)
     }
 
@@ -122,14 +122,14 @@ impl Description {
 
     /// The picture of a what-if, which has no part that the reader has not been taught.
     pub fn for_what_if(self) -> Description {
-        self.off_script(Parts::BASIC.and(Parts::of(&[Part::Answers])))
+        self.off_script(Parts::BASIC.and(Parts::of(&[PicturePart::Answers])))
     }
 
     /// The choice with which a lab, or a link to it, draws the parts of this picture too. The full picture needs none.
     pub fn as_viewers_choice(&self) -> Option<PictureChoice> {
         let own = self.plain.as_ref()?.settings.parts;
         let mut choice = PictureChoice::of_kind(PictureKind::Plain);
-        for (part, _) in Part::NAMED.iter().filter(|(part, _)| !Parts::PLAIN.has(*part)) {
+        for (part, _) in PicturePart::NAMED.iter().filter(|(part, _)| !Parts::PLAIN.has(*part)) {
             choice.parts.set(*part, own.has(*part));
         }
         Some(choice)
@@ -143,11 +143,11 @@ impl Description {
     }
 
     /// True if the picture has a part. The full picture has all of them.
-    pub fn shows(&self, part: Part) -> bool {
+    pub fn shows(&self, part: PicturePart) -> bool {
         self.plain.as_ref().is_none_or(|plain| plain.settings.parts.has(part))
     }
 
-    /// True if it draws one of [`Part::SUBJECTS`], whose code is a download of its own.
+    /// True if it draws one of [`PicturePart::SUBJECTS`], whose code is a download of its own.
     pub fn has_subject(&self) -> bool {
         self.plain.as_ref().is_some_and(|plain| plain.settings.parts.subject().is_some())
     }
@@ -162,7 +162,7 @@ impl Description {
             self.emphasis = Emphasis::default();
             self.emphasis.is_on_slide = is_on_slide;
             settings.parts = settings.parts.and(added);
-            settings.parts.set(Part::Count, false);
+            settings.parts.set(PicturePart::Count, false);
             settings.reserved.absent.clear();
             settings.variables.clear();
             settings.named_indexes.clear();
@@ -176,7 +176,7 @@ impl Description {
     /// Draws the messages that a stop hides, because the movement toward it consists of them.
     pub fn show_messages(&mut self) {
         if let Some(plain) = &mut self.plain {
-            plain.settings.parts.set(Part::Messages, true);
+            plain.settings.parts.set(PicturePart::Messages, true);
         }
     }
 

@@ -4,7 +4,7 @@ use super::description::Description;
 use crate::picture::parts::layout::Beside;
 use crate::picture::parts::target::Target;
 use crate::picture::{Frame, Point};
-use crate::scenario::picture_parts::Part;
+use crate::scenario::picture_parts::PicturePart;
 use crate::session::Session;
 use crate::session::resolving::moves::{InvitedMove, Move};
 use quorarium_engine::protocol::cluster::NodeSet;
@@ -49,7 +49,9 @@ pub fn notes(invited: &InvitedMove, picture: &Description, session: &Session) ->
 pub fn is_on_links(invited: &InvitedMove, picture: &Description, world: &World) -> bool {
     // These parts have no ring, between whose nodes a straight line could run.
     let has_bands = picture.is_plain()
-        && Part::SUBJECTS.iter().any(|part| *part != Part::Tree && picture.shows(*part));
+        && PicturePart::SUBJECTS
+            .iter()
+            .any(|part| *part != PicturePart::Tree && picture.shows(*part));
 
     // A client has a link to every server, but a picture draws only the one that it uses.
     let has_program =

@@ -39,7 +39,7 @@ use crate::picture::parts::layout::{Layout, tenths};
 use crate::picture::parts::message::Flights;
 use crate::picture::parts::viewpoint::StageParams;
 use crate::picture::{Frame, Shape};
-use crate::scenario::picture_parts::Part;
+use crate::scenario::picture_parts::PicturePart;
 use crate::scene::Scene;
 use crate::session::Session;
 use messages::Messages;
@@ -71,8 +71,8 @@ static STAGE: Stage = Stage {
 
 /// Adds what the settings of a scene ask for, once it has its emphasis.
 pub(super) fn prepare(scene: &mut Scene, session: &Session) -> Painter {
-    let has_indexes = scene.shows(Part::Indexes) && scene.has_log;
-    scene.extras.settings.parts.set(Part::Indexes, has_indexes);
+    let has_indexes = scene.shows(PicturePart::Indexes) && scene.has_log;
+    scene.extras.settings.parts.set(PicturePart::Indexes, has_indexes);
 
     subjects::prepare(scene, session);
 
@@ -121,7 +121,7 @@ fn describe(scene: &Scene) -> String {
         None => plan.callers.iter().map(clients::describe).collect(),
     };
     let nodes = plan.members.iter().map(|node| roles::describe(&plan, *node));
-    let tally = footer::tally(&plan).filter(|_| scene.shows(Part::Answers));
+    let tally = footer::tally(&plan).filter(|_| scene.shows(PicturePart::Answers));
     let all = groups::describe(&plan).chain(nodes).chain(clients).chain(variables::describe(&plan));
     Vec::from_iter(all.chain(tally)).join(". ")
 }

@@ -9,14 +9,14 @@ use super::ballots;
 use crate::explain::stall::{Fate, Mark, RollCall, Row};
 use crate::picture::marks::emphasis;
 use crate::picture::parts::font::Font;
-use crate::picture::parts::free_space::Room;
+use crate::picture::parts::free_space::FreeSpace;
 use crate::picture::parts::layout::{Beside, Bounds, Layout, SMALL, count};
 use crate::picture::parts::sign::{self, Sign};
 use crate::picture::parts::{links, tally};
 use crate::picture::{Anchor, Form, Point, Shape};
 use crate::scene::Scene;
 use quorarium_engine::protocol::cluster::NodeId;
-use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::protocol::profile::LabPicture;
 
 /// The height of a label's line, and its distance from its mark.
 const LINE: i32 = 130;
@@ -42,7 +42,7 @@ pub fn focused(scene: &Scene, call: &RollCall) -> Scene {
     }
 
     scene.extras.rivals.clear();
-    if scene.picture == Picture::Certificates {
+    if scene.picture == LabPicture::Certificates {
         // That stage would otherwise show the count of the selected node.
         scene.extras.counts.clear();
     }
@@ -54,7 +54,7 @@ pub fn focused(scene: &Scene, call: &RollCall) -> Scene {
 
 /// Shortens the logs by the room that the labels need. Certificates and transactions cannot spare any.
 pub fn make_room(scene: &Scene, call: &RollCall, layout: &mut Layout) {
-    let can_fold = scene.picture != Picture::Certificates && !scene.has_transaction();
+    let can_fold = scene.picture != LabPicture::Certificates && !scene.has_transaction();
     if !can_fold || !has_sign_column(layout) || layout.frame.is_narrow() {
         return;
     }
@@ -85,7 +85,7 @@ pub fn add_marks(
     beside: &[Shape],
     network: &mut Vec<Shape>,
 ) {
-    let mut room = Room::new(Bounds::of(layout.frame));
+    let mut room = FreeSpace::new(Bounds::of(layout.frame));
     room.take_shapes(beside.iter().chain(network.iter()));
     let hue = hue(scene, call);
     let mut marks = Marks { scene, layout, hue, room, shapes: Vec::new(), ways: Vec::new() };
@@ -142,7 +142,7 @@ struct Marks<'a> {
     scene: &'a Scene,
     layout: &'a Layout,
     hue: String,
-    room: Room,
+    room: FreeSpace,
     shapes: Vec<Shape>,
     /// The paths of the messages that stopped, which lie under the nodes.
     ways: Vec<Shape>,
@@ -180,7 +180,7 @@ impl Marks<'_> {
     /// Marks a node's row in the column of the tally's signs, if the picture has that column.
     fn in_row(&mut self, row: &Row) -> Option<Bounds> {
         let rows = self.layout.rows;
-        let (at, radius) = if self.scene.picture == Picture::Ballots {
+        let (at, radius) = if self.scene.picture == LabPicture::Ballots {
             ballots::sign_place(self.scene, self.layout, row.node)?
         } else {
             let nodes = &self.scene.nodes;

@@ -9,7 +9,7 @@ pub use fetched::{default_server, fetch};
 use super::ring::RING;
 use super::timeline::Lane;
 use crate::picture::marks::consequences;
-use crate::picture::parts::free_space::Room;
+use crate::picture::parts::free_space::FreeSpace;
 use crate::picture::parts::layout::{Beside, Bounds, Layout};
 use crate::picture::parts::message::{self, Flights};
 use crate::picture::parts::target::Target;
@@ -18,7 +18,7 @@ use crate::picture::{Frame, Shape};
 use crate::scene::Scene;
 use crate::session::pacing::traffic::Trip;
 use quorarium_engine::protocol::headline::in_words;
-use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::protocol::profile::LabPicture;
 use quorarium_engine::translation::tr;
 
 /// The drawing of a protocol's cluster.
@@ -69,9 +69,9 @@ pub fn of(scene: &Scene) -> &'static Stage {
         return fetched::stage(scene);
     }
     match scene.picture {
-        Picture::Transaction | Picture::ReplicatedTransaction => fetched::transaction(),
-        Picture::Ballots => fetched::ballots(),
-        Picture::Certificates => fetched::certificates(),
+        LabPicture::Transaction | LabPicture::ReplicatedTransaction => fetched::transaction(),
+        LabPicture::Ballots => fetched::ballots(),
+        LabPicture::Certificates => fetched::certificates(),
         _ => &RING,
     }
 }
@@ -139,7 +139,7 @@ fn compose(
         if beside.is_some() { consequences::marks(scene, layout, &fixed) } else { Vec::new() };
 
     let room = || {
-        let mut room = Room::new(Bounds::of(layout.frame));
+        let mut room = FreeSpace::new(Bounds::of(layout.frame));
         room.take_shapes(fixed.iter().copied().chain(&marks));
         room.take(figures::bodies(scene, layout));
         room

@@ -2,7 +2,7 @@
 //! if its row has no room for that word.
 
 use crate::picture::parts::font::Font;
-use crate::picture::parts::free_space::{Room, around};
+use crate::picture::parts::free_space::{FreeSpace, around};
 use crate::picture::parts::layout::{Bounds, Layout, count, tenths};
 use crate::picture::parts::rows::struck_word_key;
 use crate::picture::parts::table::Tally;
@@ -36,7 +36,7 @@ pub fn marks(scene: &Scene, layout: &Layout, shapes: &[&Shape]) -> Vec<Shape> {
         return Vec::new();
     }
     let bodies = (0..scene.nodes.len()).map(|at| layout.body(at));
-    let mut room = Room::new(Bounds::of(layout.frame));
+    let mut room = FreeSpace::new(Bounds::of(layout.frame));
     room.take(figures::obstacles(scene, layout));
     room.take(bodies);
     room.take(docks::shared(layout).map(|dock| dock.room));
@@ -84,7 +84,12 @@ fn obstruction(layout: &Layout, place: Bounds) -> i32 {
 }
 
 /// Takes the free place for a tag that is nearest to its owner.
-fn claim_nearest(room: &mut Room, layout: &Layout, owner: Bounds, width: i32) -> Option<Bounds> {
+fn claim_nearest(
+    room: &mut FreeSpace,
+    layout: &Layout,
+    owner: Bounds,
+    width: i32,
+) -> Option<Bounds> {
     let mut places = Vec::new();
     for x in (20..tenths(layout.frame.width) - width).step_by(ACROSS) {
         let heights = (0..=tenths(layout.frame.height) - TAG).rev().step_by(DOWN);
@@ -163,7 +168,7 @@ impl Tag<'_> {
 }
 
 /// Says that a write is lost, in the space of the count.
-fn card(scene: &Scene, layout: &Layout, room: &mut Room) -> Option<Shape> {
+fn card(scene: &Scene, layout: &Layout, room: &mut FreeSpace) -> Option<Shape> {
     let lost = scene.consequences.lost_write()?;
     let table = layout.rows.table;
     let left = table.tally_area.left + 90;

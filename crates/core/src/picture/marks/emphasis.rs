@@ -1,6 +1,6 @@
 //! What a picture emphasizes: its subject, the count that it shows, and the extras that it draws.
 
-use crate::scenario::picture_parts::Part;
+use crate::scenario::picture_parts::PicturePart;
 use crate::scenario::subject::{CountChoice, Counted, Subject};
 use crate::scene::Scene;
 use crate::scene::consequences::Mark;
@@ -186,7 +186,7 @@ impl Emphasis {
         let mut own = scene.count.take();
         // The ticks of a plain picture must agree with its logs, and not only with the quorum that committed the entry.
         own.take_if(|it| {
-            scene.shows(Part::Count) && it.entry.is_some() && it.known.len() >= it.needed()
+            scene.shows(PicturePart::Count) && it.entry.is_some() && it.known.len() >= it.needed()
         });
         scene.count = match (own, count) {
             (Some(own), Some(count)) if own.is_same_as(&count) && scene.moment.is_some() => {

@@ -5,7 +5,7 @@ use crate::explain::why::Quorum;
 use crate::picture::parts::key::{Key, Sample};
 use crate::picture::parts::layout::{Layout, count, length, tenths};
 use crate::picture::{Anchor, Form, Length, Point, Shape, px};
-use crate::scenario::picture_parts::Part;
+use crate::scenario::picture_parts::PicturePart;
 use crate::scene::Scene;
 use quorarium_engine::translation::tr;
 
@@ -15,7 +15,7 @@ const GAP: i32 = 70;
 /// The shapes that lie below everything else on the stage.
 pub fn shapes(scene: &Scene, quorums: &[Quorum], layout: &Layout) -> Vec<Shape> {
     // That part tints the majorities that it counts.
-    if scene.shows(Part::Configurations) {
+    if scene.shows(PicturePart::Configurations) {
         return Vec::new();
     }
 

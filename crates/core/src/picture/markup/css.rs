@@ -61,22 +61,22 @@ struct Declaration<'s> {
 
 /// A parsed style sheet.
 #[derive(Default)]
-pub(in crate::picture) struct Sheet<'s> {
+pub(in crate::picture) struct ParsedSheet<'s> {
     selectors: Vec<Selector<'s>>,
     /// The declarations in cascade order, so that the last one that matches wins.
     declarations: Vec<Declaration<'s>>,
 }
 
-impl<'s> Sheet<'s> {
+impl<'s> ParsedSheet<'s> {
     /// Parses a [`compact`] sheet. Rules outside the supported subset are skipped.
-    pub fn parse(text: &'s str) -> Sheet<'s> {
-        let mut sheet = Sheet::default();
+    pub fn parse(text: &'s str) -> ParsedSheet<'s> {
+        let mut sheet = ParsedSheet::default();
         for (prelude, body, is_dark_only) in rules(text) {
             for selector in split(prelude, ',').filter_map(Selector::parse) {
                 sheet.add(selector, body, is_dark_only);
             }
         }
-        let Sheet { selectors, declarations } = &mut sheet;
+        let ParsedSheet { selectors, declarations } = &mut sheet;
         declarations.sort_by_key(|it| (it.is_important, selectors[it.selector].specificity()));
         sheet
     }

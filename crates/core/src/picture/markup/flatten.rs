@@ -1,13 +1,13 @@
 //! Moves the styles of an SVG tree onto its elements, in forms that renderers outside a browser draw correctly.
 
-use super::css::{self, Attributes, DARK_QUERY, Element, Sheet, Variables};
+use super::css::{self, Attributes, DARK_QUERY, Element, ParsedSheet, Variables};
 use super::svg::Node;
 
 /// Styles a tree in place. Returns the style sheet that overrides its colors on a dark screen, which is empty unless
 /// `style` has dark colors of its own.
 pub(in crate::picture) fn flatten(root: &mut Node, style: &str) -> String {
     let style = css::compact(style);
-    let mut flattener = Flattener { sheet: Sheet::parse(&style), dark_rules: Vec::new() };
+    let mut flattener = Flattener { sheet: ParsedSheet::parse(&style), dark_rules: Vec::new() };
     flattener.visit(root, &[], [&Variables::default(); 2]);
     match flattener.dark_rules.is_empty() {
         true => String::new(),
@@ -16,7 +16,7 @@ pub(in crate::picture) fn flatten(root: &mut Node, style: &str) -> String {
 }
 
 struct Flattener<'s> {
-    sheet: Sheet<'s>,
+    sheet: ParsedSheet<'s>,
     dark_rules: Vec<String>,
 }
 

@@ -1,7 +1,7 @@
 //! Places and draws the clients of a protocol, each with its last command and the reply.
 
 use super::font::Font;
-use super::free_space::Room;
+use super::free_space::FreeSpace;
 use super::layout::{Bounds, Layout, count, length, tenths};
 use super::node::{self};
 use crate::picture::{Anchor, Form, Point, Shape};
@@ -84,7 +84,7 @@ pub(in crate::picture) fn client_position(index: usize, layout: &Layout) -> Poin
 
 /// Places each client at the edge of the network, as near to its node as there is room.
 pub(in crate::picture) fn around_ring(scene: &Scene, layout: &Layout) -> Vec<Option<Spot>> {
-    let mut free = Room::new(Bounds::of(layout.frame));
+    let mut free = FreeSpace::new(Bounds::of(layout.frame));
     free.take(layout.docks.rooms().chain(layout.partition.wall_bounds()));
     for (place, node) in scene.nodes.iter().enumerate().filter(|_| !scene.clients.is_empty()) {
         free.take(node::claims(place, node, scene, layout));

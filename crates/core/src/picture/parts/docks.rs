@@ -3,7 +3,7 @@
 //! A stage that has room gives each node a dock next to it. Otherwise all nodes share one dock,
 //! whose card names its sender.
 
-use super::free_space::Room;
+use super::free_space::FreeSpace;
 use super::layout::{Bounds, Layout, tenths};
 use super::{key, node};
 use crate::picture::Point;
@@ -195,7 +195,7 @@ fn anywhere(layout: &Layout, area: Bounds) -> Option<Dock> {
     let figures = (0..layout.places.len())
         .filter(|index| !layout.without_figure.contains(NodeId(*index as u8)))
         .map(|index| node::surroundings(index, layout));
-    let mut free = Room::new(area);
+    let mut free = FreeSpace::new(area);
     free.take(figures.chain(layout.lettered.iter().copied()));
     free.take(layout.clients.iter().flatten().map(|spot| spot.bounds()));
 

@@ -12,14 +12,14 @@ const PUSHES: usize = 8;
 
 /// An area of a picture, and the parts of it that are taken.
 #[derive(Clone)]
-pub(in crate::picture) struct Room {
+pub(in crate::picture) struct FreeSpace {
     whole: Bounds,
     taken: Vec<Bounds>,
 }
 
-impl Room {
-    pub fn new(whole: Bounds) -> Room {
-        Room { whole, taken: Vec::new() }
+impl FreeSpace {
+    pub fn new(whole: Bounds) -> FreeSpace {
+        FreeSpace { whole, taken: Vec::new() }
     }
 
     pub fn take(&mut self, places: impl IntoIterator<Item = Bounds>) {
@@ -71,9 +71,9 @@ impl Room {
     }
 
     /// One part of the room. It knows only what is taken there, so that many tries are cheap.
-    pub fn part(&self, area: Bounds) -> Room {
+    pub fn part(&self, area: Bounds) -> FreeSpace {
         let taken = self.taken.iter().copied().filter(|it| it.meets(&area)).collect();
-        Room { whole: self.whole.cut_to(area), taken }
+        FreeSpace { whole: self.whole.cut_to(area), taken }
     }
 
     /// Pushes a place aside until it is free, unless it gets stuck. A place that moves a little ends up
@@ -170,7 +170,7 @@ mod tests {
     #[test]
     fn a_box_slides_around_an_obstacle_without_a_jump() {
         let square = |x, y| Bounds::around(Point::new(x, y), 240, 240);
-        let mut room = Room::new(square(0, 0).padded(1_000));
+        let mut room = FreeSpace::new(square(0, 0).padded(1_000));
         room.take([square(0, 0)]);
 
         let path = Vec::from_iter((-40..=40).map(|x| room.slide(square(10 * x, 80)).unwrap()));

@@ -5,7 +5,7 @@ use super::target::Target;
 use super::{client, votes};
 use crate::picture::{Form, Length, Point, Shape};
 use crate::scene::Scene;
-use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::protocol::profile::LabPicture;
 use quorarium_engine::translation::tr;
 
 /// The radius of the mark of a cut link.
@@ -82,7 +82,7 @@ pub(in crate::picture) fn link(
 ) -> Shape {
     let class = match cut(scene, from, to) {
         _ if is_lossy(scene, from, to) => "lk lossy",
-        (false, false) if scene.picture == Picture::Ballots => "lk fine",
+        (false, false) if scene.picture == LabPicture::Ballots => "lk fine",
         (false, false) => "lk",
         _ => "lk cut",
     };

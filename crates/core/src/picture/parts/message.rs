@@ -17,7 +17,7 @@ mod words;
 
 pub(in crate::picture) use card::tail;
 
-use super::free_space::Room;
+use super::free_space::FreeSpace;
 use super::layout::Layout;
 use crate::picture::Shape;
 use crate::scene::{MessageEnd, MessageScene, Scene};
@@ -194,7 +194,7 @@ pub(in crate::picture) fn draw(
     scene: &Scene,
     layout: &Layout,
     flights: Flights,
-    room: &dyn Fn() -> Room,
+    room: &dyn Fn() -> FreeSpace,
 ) -> Layers {
     let trips = calm::trips(layout, flights.trips);
     let mut messages = Flights { trips: &trips, ..flights }.messages(scene);

@@ -6,7 +6,7 @@ use super::layout::{Beside, Bounds, Rows, count, tenths};
 use super::{ranking, tally};
 use crate::picture::Frame;
 use crate::scene::Scene;
-use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::protocol::profile::LabPicture;
 
 /// The places that a ring's rows have besides those of all rows. Lengths are in tenths of a pixel.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -87,7 +87,7 @@ fn network_width(scene: &Scene, frame: Frame, beside: Beside) -> i32 {
     let width = tenths(frame.width);
     let most = if frame.width >= 1_500 && frame.height >= 700 { 6_600 } else { 4_900 };
     // A service's data has taken a part of the picture already, so three servers leave more to their logs.
-    let is_service = matches!(scene.picture, Picture::Store | Picture::Recipes);
+    let is_service = matches!(scene.picture, LabPicture::Store | LabPicture::Recipes);
     match beside {
         Beside::Nothing => width,
         Beside::Writes if frame.is_narrow() => {

@@ -5,7 +5,7 @@ use super::*;
 use crate::scenario::drawing::{GROUP_USAGE, NAME_USAGE, PICTURE_USAGE};
 use crate::scenario::phrase::{ExperimentVerb, MessageVerb, MultiRaftVerb};
 
-type Reader = fn(&mut TokenReader) -> Result<Statement, Diagnostic>;
+type FormParser = fn(&mut TokenReader) -> Result<Statement, Diagnostic>;
 
 /// What the parser needs of a statement.
 #[derive(Clone, Copy)]
@@ -13,7 +13,7 @@ pub struct Form {
     /// The form, its first word first.
     pub usage: &'static str,
     /// The reader for the rest of the line.
-    pub(super) read: Reader,
+    pub(super) read: FormParser,
 }
 
 /// A statement with its documentation.
@@ -29,7 +29,12 @@ pub struct Row {
     pub example: &'static str,
 }
 
-const fn form(usage: &'static str, read: Reader, says: &'static str, example: &'static str) -> Row {
+const fn form(
+    usage: &'static str,
+    read: FormParser,
+    says: &'static str,
+    example: &'static str,
+) -> Row {
     Row { form: Form { usage, read }, says, example }
 }
 

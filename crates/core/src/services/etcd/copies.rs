@@ -5,7 +5,7 @@ use super::client::Client;
 use super::invariants::Ghost;
 use super::store::{KeyValue, Replica};
 use crate::services::contract::Nodes;
-use crate::services::copies::{Copies, Detail, Item, Reader, ServerCopy};
+use crate::services::copies::{Copies, Detail, Item, RunningClient, ServerCopy};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::time::Micros;
 
@@ -52,10 +52,10 @@ fn items(store: &Replica, time_left: &dyn Fn(u64) -> Option<Micros>) -> Vec<Item
 }
 
 /// A client can call any member, so its server is the one that it depends on most: that of a watch, or else of its lock.
-fn reader(node: NodeId, client: &Client) -> Reader {
+fn reader(node: NodeId, client: &Client) -> RunningClient {
     let watched = client.watches.all().filter_map(|(_, member)| member).last();
     let locking = client.mutex.listing().map(|_| client.mutex.server);
-    Reader {
+    RunningClient {
         client: node,
         server: watched.or(locking).or(client.last.as_ref().map(|last| last.to)),
         is_watching: watched.is_some(),

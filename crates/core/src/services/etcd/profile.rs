@@ -8,7 +8,7 @@ use crate::services::recipe::WORK;
 use crate::services::recipe::resource::FENCING;
 use quorarium_engine::protocol::domain::Domain;
 use quorarium_engine::protocol::phases::MessagePhase;
-use quorarium_engine::protocol::profile::{Picture, Profile};
+use quorarium_engine::protocol::profile::{LabPicture, Profile};
 use quorarium_engine::protocol::timers::{TimerKind, TimerSpec};
 use quorarium_engine::protocol::variables::{Contents, Variables};
 use quorarium_engine::protocol::words::Words;
@@ -39,7 +39,7 @@ pub(super) const PROFILE: Profile = Profile {
     ],
     needs: &["reads", "no-op"],
     later_defaults: &[("config-on", "apply"), ("strict-reconfig-check", "on")],
-    picture: Picture::Store,
+    picture: LabPicture::Store,
     timers: &[
         TimerSpec::timeout("request"),
         TimerSpec::timeout("expiry").labeled(msg!("Check for expiry")),

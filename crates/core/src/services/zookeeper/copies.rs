@@ -3,7 +3,7 @@
 use super::ZooKeeper;
 use super::invariants::{Ghost, Nodes};
 use super::tree::{Tree, Znode};
-use crate::services::copies::{Copies, Detail, Item, Reader, ServerCopy};
+use crate::services::copies::{Copies, Detail, Item, RunningClient, ServerCopy};
 use crate::services::recipe::Kind;
 use quorarium_engine::protocol::cluster::Cluster;
 
@@ -33,7 +33,7 @@ pub(super) fn copies(ghost: &Ghost, nodes: &Nodes, queue: &str) -> Copies {
                 }
 
                 let handle = client.handle.as_ref().filter(|handle| !handle.is_over());
-                copies.readers.push(Reader {
+                copies.readers.push(RunningClient {
                     client: node,
                     server: handle.map(|handle| handle.server),
                     is_watching: handle.is_some_and(|handle| !handle.watches.0.is_empty()),

@@ -8,7 +8,7 @@ use crate::services::recipe::WORK;
 use crate::services::recipe::resource::FENCING;
 use quorarium_engine::protocol::domain::Domain;
 use quorarium_engine::protocol::phases::MessagePhase;
-use quorarium_engine::protocol::profile::{Picture, Profile};
+use quorarium_engine::protocol::profile::{LabPicture, Profile};
 use quorarium_engine::protocol::timers::{TimerKind, TimerSpec};
 use quorarium_engine::protocol::variables::{Contents, Variables};
 use quorarium_engine::protocol::words::Words;
@@ -43,7 +43,7 @@ pub(super) const PROFILE: Profile = Profile {
     needs: &["mode", "election", "reads", "client-network"],
     later_defaults: &[("renew-session", "on")],
     logs_results: true,
-    picture: Picture::Recipes,
+    picture: LabPicture::Recipes,
     timers: &[
         TimerSpec::timeout("expiry").labeled(msg!("Check for expiry")),
         TimerSpec::new("ping", TimerKind::KeepAlive).labeled(msg!("Send ping")),

@@ -4,7 +4,7 @@
 use super::File;
 use crate::assets::live::current_styles;
 use crate::lesson::Detail;
-use crate::lesson::player::{Pending, Player};
+use crate::lesson::player::{LessonPlayer, Pending};
 use crate::picture::charts::client_history;
 use crate::picture::charts::diagram::Diagram;
 use crate::picture::charts::multi_raft::{self, Moment};
@@ -53,7 +53,7 @@ pub enum Picture {
 
 /// A simulation that can draw its current state as a lesson shows it.
 pub trait Drawn: Simulation {
-    fn picture(&self, player: &Player) -> Picture;
+    fn picture(&self, player: &LessonPlayer) -> Picture;
 }
 
 /// The cluster as a lesson shows it.
@@ -67,7 +67,7 @@ pub struct Still {
 }
 
 impl Still {
-    pub fn of(session: &Session, player: &Player) -> Still {
+    pub fn of(session: &Session, player: &LessonPlayer) -> Still {
         let _names = session.use_display_names();
         let description = player.description(session).of_cluster();
         let (emphasis, is_plain) = (&description.emphasis, description.is_plain());
@@ -94,7 +94,7 @@ impl Still {
 }
 
 impl Drawn for Session {
-    fn picture(&self, player: &Player) -> Picture {
+    fn picture(&self, player: &LessonPlayer) -> Picture {
         let _names = self.use_display_names();
         let description = player.description(self);
         // Running prose has its headlines only in the captions of figures, which a standalone still lacks.
@@ -127,7 +127,7 @@ impl Drawn for Session {
 }
 
 /// The clients' history in both sizes, if the part shows it. The verdict would give away the answer to an open question.
-fn history(session: &Session, player: &Player, kind: PictureKind) -> Option<String> {
+fn history(session: &Session, player: &LessonPlayer, kind: PictureKind) -> Option<String> {
     let is_usual = session.world().protocol().profile().shows_history();
     if !player.shows_history() && !is_usual && kind != PictureKind::History {
         return None;
@@ -142,7 +142,7 @@ fn history(session: &Session, player: &Player, kind: PictureKind) -> Option<Stri
 }
 
 /// The latency breakdown of the last write in both sizes, if the part shows it.
-fn breakdown(session: &Session, player: &Player) -> Option<String> {
+fn breakdown(session: &Session, player: &LessonPlayer) -> Option<String> {
     let strip = player.shows_latency().then(|| Strip::of_last_write(session))??;
     let strip = strip.at_scale(player.longest_write());
     let sizes = Strip::LOW.map(|frame| (strip.draw_low(frame), frame));
@@ -150,7 +150,12 @@ fn breakdown(session: &Session, player: &Player) -> Option<String> {
 }
 
 /// The part's diagram in both sizes, if the reader has come to it. `classes` hide what the part does not show.
-fn diagram(session: &Session, scene: &Scene, player: &Player, classes: &str) -> Option<String> {
+fn diagram(
+    session: &Session,
+    scene: &Scene,
+    player: &LessonPlayer,
+    classes: &str,
+) -> Option<String> {
     let name = player.lesson().parts[player.part()].diagram().filter(|_| player.shows_diagram())?;
     let chart = Diagram::named(name)?.chart(session, scene);
     Some(below_stage(&format!("diagram {classes}"), &chart.words(), chart.draw()))
@@ -189,7 +194,7 @@ fn caption(scene: &Scene, headline: Option<&str>, hides: &[Detail], is_plain: bo
 }
 
 impl Drawn for MultiRaftSession {
-    fn picture(&self, player: &Player) -> Picture {
+    fn picture(&self, player: &LessonPlayer) -> Picture {
         let moment =
             Moment { marked: player.range(), ..Moment::new(self, self.multi_raft().now()) };
         let draw = |width, style: &str| multi_raft::still::compact(&moment, width, style);

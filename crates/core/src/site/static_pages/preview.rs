@@ -4,7 +4,7 @@
 use super::File;
 use crate::lesson::Lesson;
 use crate::lesson::course::COURSE;
-use crate::lesson::player::{PlayError, Player};
+use crate::lesson::player::{LessonPlayer, PlayError};
 use crate::picture::charts::multi_raft::still::Room;
 use crate::picture::charts::multi_raft::{self, Moment};
 use crate::picture::layouts::stage;
@@ -62,7 +62,7 @@ fn draw(lesson: &Lesson, title: &str, subtitle: &str) -> Result<String, PlayErro
     let height = SIZE.height as i32 - 2 * MARGIN - flow.height;
     let lesson = Rc::new(lesson.clone());
     let class = if lesson.has_multi_raft(0) {
-        let (_, session) = Player::enter_on::<MultiRaftSession>(lesson, 0)?;
+        let (_, session) = LessonPlayer::enter_on::<MultiRaftSession>(lesson, 0)?;
         let (bottom, room) = (flow.height + height, Room { width: 280, height: 170 });
         multi_raft::still::stores(
             &mut flow,
@@ -75,7 +75,7 @@ fn draw(lesson: &Lesson, title: &str, subtitle: &str) -> Result<String, PlayErro
         // By its fourth part, a lesson's cluster has some work to show.
         let part = lesson.own_parts().min(4) - 1;
         let frame = Frame { width: flow.width as u32, height: height as u32 };
-        flow.picture("stage", 0, cluster(&Player::enter(lesson, part)?.1, frame), height);
+        flow.picture("stage", 0, cluster(&LessonPlayer::enter(lesson, part)?.1, frame), height);
         ""
     };
     Ok(flow.finish(class, title, &stylesheet(Theme::Light), &[multi_raft::STYLE, STYLE].concat()))

@@ -2,14 +2,14 @@
 
 use super::prose::Writer;
 use crate::lesson::Slider;
-use crate::lesson::player::{PlayError, Player};
+use crate::lesson::player::{LessonPlayer, PlayError};
 use crate::text::escaped;
 use quorarium_engine::translation::tr;
 use std::rc::Rc;
 
 /// The table of the slider in a part. Its values run on a session of their own, so that the later parts are not affected.
 pub fn table(writer: &mut Writer, slider: &Slider, part: usize) -> Result<String, PlayError> {
-    let (mut player, mut session) = Player::enter(Rc::new(writer.lesson.clone()), part)?;
+    let (mut player, mut session) = LessonPlayer::enter(Rc::new(writer.lesson.clone()), part)?;
     while player.follow_script(&mut session)? {}
     let mut rows = String::new();
     for (index, value) in slider.values.iter().enumerate() {

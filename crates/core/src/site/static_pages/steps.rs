@@ -3,7 +3,7 @@
 
 use super::picture::{Drawn, Picture};
 use crate::lesson::overview::Kind;
-use crate::lesson::player::{PlayError, Player, ShownBlock};
+use crate::lesson::player::{LessonPlayer, PlayError, ShownBlock};
 use crate::lesson::prose::{Inline, Prose};
 use crate::lesson::{Block, Detail, Lesson};
 use crate::session::Session;
@@ -38,7 +38,7 @@ fn play_cluster<S: Drawn>(
     lesson: &Rc<Lesson>,
     parts: &mut Vec<Vec<Step>>,
 ) -> Result<(), PlayError> {
-    let (mut player, mut session) = Player::enter_on::<S>(lesson.clone(), parts.len())?;
+    let (mut player, mut session) = LessonPlayer::enter_on::<S>(lesson.clone(), parts.len())?;
     loop {
         let play = if player.style().has_captions { play_stops::<S> } else { play_part::<S> };
         parts.push(play(&mut player, &mut session)?);
@@ -50,7 +50,10 @@ fn play_cluster<S: Drawn>(
 }
 
 /// Plays a part with captions. A question shares its step with its answer, and the summary is part of the page's ending.
-fn play_stops<S: Drawn>(player: &mut Player, session: &mut S) -> Result<Vec<Step>, PlayError> {
+fn play_stops<S: Drawn>(
+    player: &mut LessonPlayer,
+    session: &mut S,
+) -> Result<Vec<Step>, PlayError> {
     let mut starts: Vec<(usize, Picture)> = Vec::new();
     let mut sharing = STOPS_MAX;
     let has_line = player.lesson().has_line(player.part());
@@ -88,7 +91,7 @@ fn play_stops<S: Drawn>(player: &mut Player, session: &mut S) -> Result<Vec<Step
     divide(player, starts)
 }
 
-fn play_part<S: Drawn>(player: &mut Player, session: &mut S) -> Result<Vec<Step>, PlayError> {
+fn play_part<S: Drawn>(player: &mut LessonPlayer, session: &mut S) -> Result<Vec<Step>, PlayError> {
     let (mut starts, mut shown) = (Vec::new(), 0);
     loop {
         let (seen, earlier) = (player.seen(), starts.len());
@@ -115,7 +118,7 @@ fn play_part<S: Drawn>(player: &mut Player, session: &mut S) -> Result<Vec<Step>
 }
 
 /// The plot or the comparison in a block, if it has one.
-fn own_picture(player: &Player, block: usize) -> Result<Option<Picture>, PlayError> {
+fn own_picture(player: &LessonPlayer, block: usize) -> Result<Option<Picture>, PlayError> {
     let picture = match player.seen().get(block) {
         Some(ShownBlock::Plain(Block::Experiment(text))) => Picture::plot(text),
         Some(ShownBlock::Plain(Block::Compare(name))) => Picture::comparison(name),
@@ -125,7 +128,7 @@ fn own_picture(player: &Player, block: usize) -> Result<Option<Picture>, PlayErr
 }
 
 /// Divides a part that has been played at the first block of each step.
-fn divide(player: &Player, starts: Vec<(usize, Picture)>) -> Result<Vec<Step>, PlayError> {
+fn divide(player: &LessonPlayer, starts: Vec<(usize, Picture)>) -> Result<Vec<Step>, PlayError> {
     if let Some(error) = player.wrong().first() {
         return Err(error.clone());
     }

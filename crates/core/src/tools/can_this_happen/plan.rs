@@ -2,7 +2,7 @@
 //! room for a Yes.
 
 use super::draft::sentence;
-use super::question::{Predicate, Question, Subject};
+use super::question::{Predicate, Question, QuestionSubject};
 use super::topics::{Entry, Topics, led_term, number, snapshot_index};
 use crate::scenario::condition::{Condition, Literal};
 use crate::scenario::vocabulary::NEXT_LEADER;
@@ -17,7 +17,7 @@ use quorarium_engine::translation::tr;
 
 pub struct Plan {
     /// The condition for each node, entry or value that the question is about.
-    pub goals: Vec<(Subject, String)>,
+    pub goals: Vec<(QuestionSubject, String)>,
     pub bounds: Bounds,
     /// True if the search first heals all links and resumes all nodes.
     pub repairs: bool,
@@ -27,11 +27,11 @@ impl Plan {
     pub fn of(question: &Question, topics: &Topics, world: &World) -> Plan {
         let predicate = &question.predicate;
         let subjects = match &question.subject {
-            Subject::Who => {
+            QuestionSubject::Who => {
                 let is_other = |name: &&String| *predicate != Predicate::VoteFor((*name).clone());
-                topics.nodes.iter().filter(is_other).cloned().map(Subject::Node).collect()
+                topics.nodes.iter().filter(is_other).cloned().map(QuestionSubject::Node).collect()
             }
-            Subject::WhichEntries => {
+            QuestionSubject::WhichEntries => {
                 let mut entries = topics.newest_entries().to_vec();
                 // Only the most up-to-date log can be safe to apply, but any log can lose entries.
                 let others = topics.logs.iter().flatten().filter(|it| topics.is_listed(it));
@@ -39,16 +39,18 @@ impl Plan {
                     entries
                         .extend((!entry.is_in(&entries, &topics.protocol)).then(|| entry.clone()));
                 }
-                entries.into_iter().map(Subject::Entry).collect()
+                entries.into_iter().map(QuestionSubject::Entry).collect()
             }
-            Subject::WhichValues => topics.all_values().cloned().map(Subject::Value).collect(),
+            QuestionSubject::WhichValues => {
+                topics.all_values().cloned().map(QuestionSubject::Value).collect()
+            }
             subject => vec![subject.clone()],
         };
         let planner = Planner::new(topics, world);
         let each = subjects.iter().map(|it| planner.bounds(it, predicate).values());
         let widest = each.reduce(|a, b| std::array::from_fn(|index| a[index].max(b[index])));
         let bounds = Bounds::of(widest.unwrap_or_default());
-        let goal = |it: Subject| (it.clone(), planner.condition(&it, predicate));
+        let goal = |it: QuestionSubject| (it.clone(), planner.condition(&it, predicate));
         // A partition or a pause can end, so only a question about the next election takes them as they are.
         let is_about_now = matches!(predicate, Predicate::WinNext | Predicate::VoteFor(_));
         Plan {
@@ -71,7 +73,7 @@ impl Plan {
             None if reads_winner => Bounds::of_election(world, 0),
             None => Bounds::usual(world),
         };
-        Plan { goals: vec![(Subject::AnyNode, text.to_string())], bounds, repairs: false }
+        Plan { goals: vec![(QuestionSubject::AnyNode, text.to_string())], bounds, repairs: false }
     }
 
     /// Checks that a search can look for the conditions, or says why not.
@@ -100,11 +102,11 @@ impl<'a> Planner<'a> {
     }
 
     /// The condition for a question. It is empty if the protocol does not offer that question.
-    fn condition(&self, subject: &Subject, predicate: &Predicate) -> String {
+    fn condition(&self, subject: &QuestionSubject, predicate: &Predicate) -> String {
         self.try_condition(subject, predicate).unwrap_or_default()
     }
 
-    fn try_condition(&self, subject: &Subject, predicate: &Predicate) -> Option<String> {
+    fn try_condition(&self, subject: &QuestionSubject, predicate: &Predicate) -> Option<String> {
         let protocol = self.protocol;
         let violated = |invariant: &str| format!("not holds(\"{invariant}\")");
 
@@ -117,30 +119,32 @@ impl<'a> Planner<'a> {
                 let node = subject.node().unwrap_or(self.topics.nodes.first()?);
                 outcome.condition.replace("{node}", node)
             }
-            (Subject::Acceptor, _) => self.accepts_two(protocol.proposals?),
-            (Subject::Node(name), Predicate::WinNext) => format!("nextLeader = {name}"),
-            (Subject::Node(name), Predicate::EverLead) => format!("{name}.role = leader"),
-            (Subject::Node(name), Predicate::VoteFor(candidate)) => self.vote(name, candidate)?,
-            (Subject::Node(name), _) => self.steps_down(name),
-            (Subject::AnyNode, _) => "nextLeader != none".into(),
-            (Subject::Entry(entry), Predicate::Overwritten) => {
+            (QuestionSubject::Acceptor, _) => self.accepts_two(protocol.proposals?),
+            (QuestionSubject::Node(name), Predicate::WinNext) => format!("nextLeader = {name}"),
+            (QuestionSubject::Node(name), Predicate::EverLead) => format!("{name}.role = leader"),
+            (QuestionSubject::Node(name), Predicate::VoteFor(candidate)) => {
+                self.vote(name, candidate)?
+            }
+            (QuestionSubject::Node(name), _) => self.steps_down(name),
+            (QuestionSubject::AnyNode, _) => "nextLeader != none".into(),
+            (QuestionSubject::Entry(entry), Predicate::Overwritten) => {
                 let holders = self.topics.holders(entry);
                 let each = holders.map(|name| self.lacks(&format!("{name}."), entry));
                 each.collect::<Vec<_>>().join(" or ")
             }
-            (Subject::Entry(entry), Predicate::Committed) => self.committed(entry)?,
-            (Subject::Entry(entry), _) => self.lost(entry),
-            (Subject::NewEntry, _) => {
+            (QuestionSubject::Entry(entry), Predicate::Committed) => self.committed(entry)?,
+            (QuestionSubject::Entry(entry), _) => self.lost(entry),
+            (QuestionSubject::NewEntry, _) => {
                 let commit_index = protocol.commit_index()?;
                 let last = self.topics.newest_entries().last().map(|it| it.index);
                 let nodes = self.world.cluster().nodes();
                 let known = nodes.map(|it| number(self.world, it, commit_index)).max();
                 format!("count({commit_index} > {}) > 0", last.max(known).unwrap_or_default())
             }
-            (Subject::Value(value), _) => {
+            (QuestionSubject::Value(value), _) => {
                 format!("{} = {}", protocol.proposals?.chosen, literal(value))
             }
-            (Subject::Proposer, _) => {
+            (QuestionSubject::Proposer, _) => {
                 let Proposals { own, proposed, .. } = protocol.proposals?;
                 format!("count({own} != none and {proposed} != none and {proposed} != {own}) > 0")
             }
@@ -149,8 +153,8 @@ impl<'a> Planner<'a> {
                 let in_term = format!("{} = {}", self.term_variable(), self.fresh_term().0);
                 format!("count(role = candidate and {in_term}) >= {}", self.splitters())
             }
-            (Subject::Invariant(None), _) => "not safe".into(),
-            (Subject::Invariant(Some(name)), _) => violated(name),
+            (QuestionSubject::Invariant(None), _) => "not safe".into(),
+            (QuestionSubject::Invariant(Some(name)), _) => violated(name),
             (_, Predicate::LeadSameTerm) => {
                 let violation = violated(protocol.election?.one_leader?);
                 match protocol.synchronization() {
@@ -162,7 +166,7 @@ impl<'a> Planner<'a> {
                     None => violation,
                 }
             }
-            (Subject::TwoValues, _) => violated(protocol.one_value?) + &by_a_choice,
+            (QuestionSubject::TwoValues, _) => violated(protocol.one_value?) + &by_a_choice,
             (_, Predicate::Lost) => violated(protocol.replication?.keeps_committed) + &by_a_choice,
             _ if protocol.has_slots() => violated(protocol.replication?.applies_same),
             // The invariant also fails if a single node loses an entry that it has applied.
@@ -340,7 +344,7 @@ impl<'a> Planner<'a> {
         Bounds { timeouts: self.quorum + 1, crashes, ..self.election(steps) }
     }
 
-    fn bounds(&self, subject: &Subject, predicate: &Predicate) -> Bounds {
+    fn bounds(&self, subject: &QuestionSubject, predicate: &Predicate) -> Bounds {
         let Questions { election, replication, .. } = self.protocol;
         let has_favorite = election.is_some_and(|it| it.has_favorite);
         let round = self.round();
@@ -371,19 +375,19 @@ impl<'a> Planner<'a> {
                 let one = self.election(least + pre_votes);
                 Bounds { timeouts: least + 2 * (ahead - 1) + one.timeouts - 2, ..one }
             }
-            (Subject::Entry(entry), Predicate::Overwritten) => {
+            (QuestionSubject::Entry(entry), Predicate::Overwritten) => {
                 let (heartbeats, requests) = self.to_overwrite(entry, requests);
                 let is_everywhere = self.topics.holders(entry).count() == self.topics.nodes.len();
                 let repair = replication.filter(|_| !is_everywhere).map_or(0, |it| it.repair_steps);
                 Bounds { heartbeats, requests, ..self.takeover(repair + requests) }
             }
-            (Subject::Entry(_) | Subject::NewEntry, Predicate::Committed) => {
+            (QuestionSubject::Entry(_) | QuestionSubject::NewEntry, Predicate::Committed) => {
                 let needs_own_entry = replication.is_some_and(|it| it.commits_only_own_term);
                 let requests = if needs_own_entry { requests.max(has_leader) } else { 0 };
                 Bounds { heartbeats: has_leader, requests, ..self.takeover(2 * round + requests) }
             }
-            (Subject::Entry(_), _) => self.takeover(0),
-            (Subject::Value(_) | Subject::Proposer, _) => self.of_proposal(subject),
+            (QuestionSubject::Entry(_), _) => self.takeover(0),
+            (QuestionSubject::Value(_) | QuestionSubject::Proposer, _) => self.of_proposal(subject),
             _ => self.of_violation(subject, predicate),
         };
         Bounds::of(bounds.values())
@@ -405,19 +409,19 @@ impl<'a> Planner<'a> {
     }
 
     /// A proposer may have to learn of a higher promise and retry, and adopting a value takes a first proposal.
-    fn of_proposal(&self, subject: &Subject) -> Bounds {
+    fn of_proposal(&self, subject: &QuestionSubject) -> Bounds {
         let usual = Bounds::usual(self.world);
-        let first = if *subject == Subject::Proposer { 2 * self.quorum } else { 0 };
+        let first = if *subject == QuestionSubject::Proposer { 2 * self.quorum } else { 0 };
         Bounds { steps: usual.steps + 2 + self.crashed() + first, timeouts: 1, ..usual }
     }
 
     /// Two proposals or two elections show most violations.
-    fn of_violation(&self, subject: &Subject, predicate: &Predicate) -> Bounds {
+    fn of_violation(&self, subject: &QuestionSubject, predicate: &Predicate) -> Bounds {
         let usual = Bounds::usual(self.world);
         let announces_commits = self.protocol.replication.is_some_and(|it| it.announces_commits);
 
         match (subject, predicate) {
-            (Subject::Invariant(None), _) => Bounds { crashes: 1, ..usual },
+            (QuestionSubject::Invariant(None), _) => Bounds { crashes: 1, ..usual },
             _ if self.protocol.proposals.is_some() => {
                 Bounds { steps: 6 * self.quorum + 2, ..usual }
             }

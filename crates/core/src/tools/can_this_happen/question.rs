@@ -8,7 +8,7 @@ use quorarium_engine::translation::{lookup, tr};
 use quorarium_engine::wording::and_list;
 
 #[derive(Clone, Debug, PartialEq)]
-pub enum Subject {
+pub enum QuestionSubject {
     /// Asks about each node, in one search.
     Who,
     Node(String),
@@ -54,26 +54,34 @@ pub enum Predicate {
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Question {
-    pub subject: Subject,
+    pub subject: QuestionSubject,
     pub predicate: Predicate,
     /// The nodes that crash first, and take no further part.
     pub down: Vec<String>,
 }
 
-impl Subject {
+impl QuestionSubject {
     /// The subjects of a state, in the order of the list.
-    pub fn all(topics: &Topics) -> Vec<Subject> {
-        let mut all = vec![Subject::Who];
-        all.extend(topics.nodes.iter().cloned().map(Subject::Node));
-        all.extend([Subject::AnyNode, Subject::TwoNodes, Subject::CommittedEntry]);
-        all.push(Subject::NewEntry);
-        all.extend((!topics.newest_entries().is_empty()).then_some(Subject::WhichEntries));
-        all.extend(topics.entries.iter().cloned().map(Subject::Entry));
-        all.extend(topics.all_values().next().map(|_| Subject::WhichValues));
-        all.extend(topics.all_values().cloned().map(Subject::Value));
-        all.extend([Subject::TwoValues, Subject::Proposer, Subject::Acceptor]);
-        all.extend([Subject::Cluster, Subject::Invariant(None)]);
-        all.extend(topics.invariants.iter().map(|it| Subject::Invariant(Some(it))));
+    pub fn all(topics: &Topics) -> Vec<QuestionSubject> {
+        let mut all = vec![QuestionSubject::Who];
+        all.extend(topics.nodes.iter().cloned().map(QuestionSubject::Node));
+        all.extend([
+            QuestionSubject::AnyNode,
+            QuestionSubject::TwoNodes,
+            QuestionSubject::CommittedEntry,
+        ]);
+        all.push(QuestionSubject::NewEntry);
+        all.extend((!topics.newest_entries().is_empty()).then_some(QuestionSubject::WhichEntries));
+        all.extend(topics.entries.iter().cloned().map(QuestionSubject::Entry));
+        all.extend(topics.all_values().next().map(|_| QuestionSubject::WhichValues));
+        all.extend(topics.all_values().cloned().map(QuestionSubject::Value));
+        all.extend([
+            QuestionSubject::TwoValues,
+            QuestionSubject::Proposer,
+            QuestionSubject::Acceptor,
+        ]);
+        all.extend([QuestionSubject::Cluster, QuestionSubject::Invariant(None)]);
+        all.extend(topics.invariants.iter().map(|it| QuestionSubject::Invariant(Some(it))));
         all.retain(|it| !it.predicates(topics).is_empty());
         all
     }
@@ -81,8 +89,8 @@ impl Subject {
     /// What can be asked about it.
     fn predicates(&self, topics: &Topics) -> Vec<Predicate> {
         let outcomes = topics.protocol.outcomes.iter().filter(|outcome| match self {
-            Subject::Node(_) => outcome.is_about_a_node(),
-            Subject::Cluster => !outcome.is_about_a_node(),
+            QuestionSubject::Node(_) => outcome.is_about_a_node(),
+            QuestionSubject::Cluster => !outcome.is_about_a_node(),
             _ => false,
         });
 
@@ -102,15 +110,17 @@ impl Subject {
         let has_commit_index = protocol.commit_index().is_some();
 
         match self {
-            Subject::Who | Subject::Node(_) if elects => {
-                let is_other = |name: &&String| !matches!(self, Subject::Node(it) if it == *name);
+            QuestionSubject::Who | QuestionSubject::Node(_) if elects => {
+                let is_other =
+                    |name: &&String| !matches!(self, QuestionSubject::Node(it) if it == *name);
                 let candidates = topics.nodes.iter().filter(is_other).filter(|_| votes);
-                let leads = matches!(self, Subject::Node(it) if topics.leaders.contains(it));
+                let leads =
+                    matches!(self, QuestionSubject::Node(it) if topics.leaders.contains(it));
                 let all = [WinNext, EverLead].into_iter().chain(leads.then_some(StepDown));
                 all.chain(candidates.cloned().map(VoteFor)).collect()
             }
-            Subject::AnyNode if elects => vec![WinNext],
-            Subject::TwoNodes => {
+            QuestionSubject::AnyNode if elects => vec![WinNext],
+            QuestionSubject::TwoNodes => {
                 let all = [
                     protocol.election.and_then(|it| it.one_leader).map(|_| LeadSameTerm),
                     elects.then_some(LeadAtOnce),
@@ -120,43 +130,47 @@ impl Subject {
                 all.into_iter().flatten().collect()
             }
             // A leader that lacks the command of a slot may still adopt it, so it is not lost.
-            Subject::WhichEntries if protocol.has_slots() => vec![Overwritten],
-            Subject::Entry(_) if protocol.has_slots() => vec![Overwritten, Committed],
-            Subject::WhichEntries if has_commit_index => vec![SafeToApply, Lost],
-            Subject::WhichEntries | Subject::CommittedEntry if replicates => vec![Lost],
-            Subject::Entry(_) if replicates => vec![Overwritten, Lost, Committed],
-            Subject::NewEntry if has_commit_index => vec![Committed],
-            Subject::WhichValues | Subject::Value(_) if protocol.proposals.is_some() => {
+            QuestionSubject::WhichEntries if protocol.has_slots() => vec![Overwritten],
+            QuestionSubject::Entry(_) if protocol.has_slots() => vec![Overwritten, Committed],
+            QuestionSubject::WhichEntries if has_commit_index => vec![SafeToApply, Lost],
+            QuestionSubject::WhichEntries | QuestionSubject::CommittedEntry if replicates => {
+                vec![Lost]
+            }
+            QuestionSubject::Entry(_) if replicates => vec![Overwritten, Lost, Committed],
+            QuestionSubject::NewEntry if has_commit_index => vec![Committed],
+            QuestionSubject::WhichValues | QuestionSubject::Value(_)
+                if protocol.proposals.is_some() =>
+            {
                 vec![Chosen]
             }
-            Subject::TwoValues if protocol.one_value.is_some() => vec![Chosen],
-            Subject::Proposer if protocol.proposals.is_some() => vec![Adopt],
-            Subject::Acceptor if protocol.proposals.is_some() => vec![AcceptTwo],
-            Subject::Invariant(_) => vec![Violated],
+            QuestionSubject::TwoValues if protocol.one_value.is_some() => vec![Chosen],
+            QuestionSubject::Proposer if protocol.proposals.is_some() => vec![Adopt],
+            QuestionSubject::Acceptor if protocol.proposals.is_some() => vec![AcceptTwo],
+            QuestionSubject::Invariant(_) => vec![Violated],
             _ => Vec::new(),
         }
     }
 
     pub fn entry(&self) -> Option<&Entry> {
-        if let Subject::Entry(entry) = self { Some(entry) } else { None }
+        if let QuestionSubject::Entry(entry) = self { Some(entry) } else { None }
     }
 
     pub fn node(&self) -> Option<&str> {
-        if let Subject::Node(name) = self { Some(name) } else { None }
+        if let QuestionSubject::Node(name) = self { Some(name) } else { None }
     }
 
     /// The beginning of the sentence.
     fn words(&self, topics: &Topics) -> String {
         match self {
-            Subject::Who => tr!("Who can").into(),
-            Subject::Value(name) if topics.new_value.as_ref() == Some(name) => {
+            QuestionSubject::Who => tr!("Who can").into(),
+            QuestionSubject::Value(name) if topics.new_value.as_ref() == Some(name) => {
                 tr!("Can a new value ({name})", name)
             }
-            Subject::Node(name) | Subject::Value(name) => tr!("Can {name}", name),
-            Subject::AnyNode => tr!("Can at least one node").into(),
-            Subject::TwoNodes => tr!("Can two nodes").into(),
-            Subject::WhichEntries => tr!("Which entries").into(),
-            Subject::Entry(entry) => {
+            QuestionSubject::Node(name) | QuestionSubject::Value(name) => tr!("Can {name}", name),
+            QuestionSubject::AnyNode => tr!("Can at least one node").into(),
+            QuestionSubject::TwoNodes => tr!("Can two nodes").into(),
+            QuestionSubject::WhichEntries => tr!("Which entries").into(),
+            QuestionSubject::Entry(entry) => {
                 let index = entry.index;
                 let which = entry.identity(&topics.protocol);
                 match (topics.protocol.numbering(), topics.has_rival(entry)) {
@@ -170,36 +184,36 @@ impl Subject {
                     _ => tr!("Can {command} in slot {index}", command = which, index),
                 }
             }
-            Subject::CommittedEntry => tr!("Can a committed entry").into(),
-            Subject::NewEntry => tr!("Can a new entry").into(),
-            Subject::WhichValues => tr!("Which values can").into(),
-            Subject::TwoValues => tr!("Can two different values").into(),
-            Subject::Proposer => tr!("Can a proposer").into(),
-            Subject::Acceptor => tr!("Can an acceptor").into(),
-            Subject::Cluster => String::new(),
-            Subject::Invariant(None) => tr!("Can an invariant").into(),
-            Subject::Invariant(Some(name)) => tr!("Can {name}", name = title(name)),
+            QuestionSubject::CommittedEntry => tr!("Can a committed entry").into(),
+            QuestionSubject::NewEntry => tr!("Can a new entry").into(),
+            QuestionSubject::WhichValues => tr!("Which values can").into(),
+            QuestionSubject::TwoValues => tr!("Can two different values").into(),
+            QuestionSubject::Proposer => tr!("Can a proposer").into(),
+            QuestionSubject::Acceptor => tr!("Can an acceptor").into(),
+            QuestionSubject::Cluster => String::new(),
+            QuestionSubject::Invariant(None) => tr!("Can an invariant").into(),
+            QuestionSubject::Invariant(Some(name)) => tr!("Can {name}", name = title(name)),
         }
     }
 }
 
 impl Question {
-    pub fn new(subject: Subject, predicate: Predicate) -> Question {
+    pub fn new(subject: QuestionSubject, predicate: Predicate) -> Question {
         Question { subject, predicate, down: Vec::new() }
     }
 
     /// Every question about a state.
     pub fn all(topics: &Topics) -> Vec<Question> {
-        let about = |subject: Subject| {
+        let about = |subject: QuestionSubject| {
             let predicates = subject.predicates(topics).into_iter();
             predicates.map(move |it| Question::new(subject.clone(), it))
         };
-        Subject::all(topics).into_iter().flat_map(about).collect()
+        QuestionSubject::all(topics).into_iter().flat_map(about).collect()
     }
 
     /// The handful of questions that a lab lists first.
     pub fn common(topics: &Topics) -> Vec<Question> {
-        use {Predicate::*, Subject::*};
+        use {Predicate::*, QuestionSubject::*};
 
         let follower = topics.nodes.iter().find(|it| !topics.leaders.contains(it));
         let is_common = |it: &Question| match (&it.subject, &it.predicate) {
@@ -215,12 +229,15 @@ impl Question {
 
     /// True if it has an answer for each node, entry or value.
     pub fn is_list(&self) -> bool {
-        matches!(self.subject, Subject::Who | Subject::WhichEntries | Subject::WhichValues)
+        matches!(
+            self.subject,
+            QuestionSubject::Who | QuestionSubject::WhichEntries | QuestionSubject::WhichValues
+        )
     }
 
     /// The part of the sentence after the subject.
     fn predicate_words(&self, topics: &Topics) -> String {
-        let is_plural = self.subject == Subject::WhichEntries;
+        let is_plural = self.subject == QuestionSubject::WhichEntries;
         let has_slots = topics.protocol.has_slots();
         let has_epochs = topics.protocol.numbering() == Some(Numbering::Zxid);
 
@@ -301,15 +318,15 @@ impl Question {
             Predicate::Declared(outcome) => outcome.id,
         };
         let subject = match &self.subject {
-            Subject::Node(name) | Subject::Value(name) => &format!(":{name}"),
-            Subject::Invariant(Some(name)) => &format!(":{name}"),
-            Subject::Entry(entry) => {
+            QuestionSubject::Node(name) | QuestionSubject::Value(name) => &format!(":{name}"),
+            QuestionSubject::Invariant(Some(name)) => &format!(":{name}"),
+            QuestionSubject::Entry(entry) => {
                 &format!(":{}:{}", entry.index, entry.identity(&topics.protocol))
             }
-            Subject::AnyNode => "-any",
-            Subject::CommittedEntry => "-committed",
-            Subject::NewEntry => "-new",
-            Subject::TwoValues => "-two",
+            QuestionSubject::AnyNode => "-any",
+            QuestionSubject::CommittedEntry => "-committed",
+            QuestionSubject::NewEntry => "-new",
+            QuestionSubject::TwoValues => "-two",
             _ => "",
         };
         let down = self.down.iter().flat_map(|name| ["~", name.as_str()]);

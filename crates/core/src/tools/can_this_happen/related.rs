@@ -5,7 +5,7 @@
 
 use super::plan::Plan;
 use super::proof;
-use super::question::{Question, Subject};
+use super::question::{Question, QuestionSubject};
 use super::topics::Topics;
 use crate::scenario::condition::{Condition, Expr};
 use crate::session::Session;
@@ -36,7 +36,9 @@ pub(super) fn of(text: &str, session: &Session) -> Vec<Related> {
     let mut ranked: Vec<(usize, Question, Condition)> = Vec::new();
     for question in Question::all(&topics) {
         // A question about one node or entry would crowd out the general ones.
-        if question.is_list() || matches!(question.subject, Subject::Node(_) | Subject::Entry(_)) {
+        if question.is_list()
+            || matches!(question.subject, QuestionSubject::Node(_) | QuestionSubject::Entry(_))
+        {
             continue;
         }
         let goal = Plan::of(&question, &topics, session.world()).goals.pop();

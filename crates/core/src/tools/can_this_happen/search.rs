@@ -9,7 +9,7 @@ use super::attempt::Attempt;
 use super::draft::Draft;
 use super::plan::Plan;
 use super::proof::{self, Proof};
-use super::question::{Predicate, Question, Subject};
+use super::question::{Predicate, Question, QuestionSubject};
 use super::related::{self, Related};
 use super::topics::Topics;
 use crate::session::Session;
@@ -31,7 +31,7 @@ pub struct Search {
     /// The question's name in an address, or else the condition.
     pub id: String,
     /// Each condition, after the node, entry or value that it is about.
-    pub goals: Vec<(Subject, String)>,
+    pub goals: Vec<(QuestionSubject, String)>,
     /// For entries from several logs, the node that has each of them.
     owners: Vec<String>,
     /// The nodes that lead at the start.
@@ -98,8 +98,9 @@ impl Search {
         let (start, prepared) = Start::new(session, down, repairs)?;
         let prepared = prepared.as_ref().unwrap_or(session);
 
-        let read =
-            |(_, text): &(Subject, String)| prepared.read_goal(text).map_err(|error| error.message);
+        let read = |(_, text): &(QuestionSubject, String)| {
+            prepared.read_goal(text).map_err(|error| error.message)
+        };
         let conditions = goals.iter().map(read).collect::<Result<Vec<_>, _>>()?;
         let proofs = proof::of(
             prepared,
@@ -208,7 +209,7 @@ impl Search {
         }
 
         let predicate = self.question.as_ref().map(|it| &it.predicate);
-        if let (Subject::Node(name), Some(Predicate::WinNext | Predicate::EverLead)) =
+        if let (QuestionSubject::Node(name), Some(Predicate::WinNext | Predicate::EverLead)) =
             (&self.goals[goal].0, predicate)
         {
             return Attempt::of_candidate(session, session.world().cluster().node(name)?);
@@ -298,7 +299,7 @@ impl Search {
         let question = self.question.clone()?;
         if self.is_running
             || question.predicate != Predicate::WinNext
-            || question.subject == Subject::AnyNode
+            || question.subject == QuestionSubject::AnyNode
         {
             return None;
         }
@@ -308,7 +309,7 @@ impl Search {
 
         // A running leader can repair any log first, which an exam usually rules out.
         let is_about_leader =
-            matches!(&question.subject, Subject::Node(it) if self.leaders.contains(it));
+            matches!(&question.subject, QuestionSubject::Node(it) if self.leaders.contains(it));
         let has_other_leader =
             !self.leaders.is_empty() && !is_about_leader && question.down.is_empty();
         has_other_leader.then(|| Question { down: self.leaders.clone(), ..question })

@@ -9,7 +9,7 @@ mod patterns;
 mod tests;
 mod tokens;
 
-use super::question::{Predicate, Question, Subject};
+use super::question::{Predicate, Question, QuestionSubject};
 use super::topics::Topics;
 use patterns::Pattern;
 use quorarium_engine::translation::tr;
@@ -61,7 +61,7 @@ pub fn read(text: &str, topics: &Topics) -> Reading {
         fits.min_by_key(Fit::rank)
     };
     let mut fits: Vec<Fit> = all.into_iter().filter_map(best).collect();
-    fits.retain(|it| it.question.subject != Subject::AnyNode || !has(&tokens, "name"));
+    fits.retain(|it| it.question.subject != QuestionSubject::AnyNode || !has(&tokens, "name"));
     fits.sort_by_key(Fit::rank);
     let exact = fits.iter().take_while(|it| it.is_exact).count();
     if exact == 1 && down.is_empty() {

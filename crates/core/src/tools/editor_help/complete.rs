@@ -9,7 +9,7 @@ use crate::catalog::{self, SERVICES, entries, find_protocol};
 use crate::scenario::grammar::forms::Row;
 use crate::scenario::parse::first_word;
 use crate::scenario::phrase::MULTI_RAFT;
-use crate::scenario::picture_parts::Part;
+use crate::scenario::picture_parts::PicturePart;
 use crate::scenario::statement::{LEADER, MACHINE, MAP};
 use crate::scenario::subject::COUNTS;
 use crate::scenario::token;
@@ -117,7 +117,7 @@ fn offer<'a>(words: &Words, slot: Slot, arguments: &[&str], word: &'a str) -> Of
         }
         Slot::Other("RULE-ID") => words.rules(|rule| rule.can_be_off()),
         Slot::Other("COUNT") => COUNTS.map(Completion::word).to_vec(),
-        Slot::Other("PART") => Part::words().map(Completion::word).collect(),
+        Slot::Other("PART") => PicturePart::words().map(Completion::word).collect(),
         Slot::Other("NODE=NAME") => assigned(words.nodes()),
         Slot::Other("KIND") => words.messages(),
         Slot::Other("TIMER") => {

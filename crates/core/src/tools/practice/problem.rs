@@ -18,7 +18,7 @@ pub struct Problem {
     /// The question that every part asks, such as "Could it be elected?". It is empty if each part's label is a question.
     pub prompt: String,
     /// The parts, which are marked separately.
-    pub parts: Vec<Part>,
+    pub parts: Vec<Subquestion>,
     /// The general lesson, which is shown with the answers.
     pub takeaway: String,
 }
@@ -119,7 +119,7 @@ pub struct Operation {
 
 /// One multiple-choice question, with its answer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Part {
+pub struct Subquestion {
     /// What the problem's prompt is asked about, such as "S1", or else a question of its own.
     pub label: String,
     /// The row of the figure that this part is about, counted from 0. A row has at most one part.

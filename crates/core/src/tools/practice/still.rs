@@ -1,7 +1,7 @@
 //! A problem without its answers, as a standalone picture or as plain text.
 
 use super::drawing::{describe, draw};
-use super::problem::{Message, Part, Problem};
+use super::problem::{Message, Problem, Subquestion};
 use crate::assets::live::style_sheets;
 use crate::picture::stills::flow::{BODY, Flow, STRONG};
 
@@ -44,7 +44,7 @@ fn fields(message: &Message) -> String {
     fields.collect::<Vec<_>>().join(", ")
 }
 
-fn choices(part: &Part) -> String {
+fn choices(part: &Subquestion) -> String {
     let colon = if part.label.ends_with('?') { "" } else { ":" };
     format!("{}{colon} {}", part.label, part.choices.join(" / "))
 }

@@ -4,7 +4,7 @@ mod html;
 mod markdown;
 mod pages;
 
-use super::problem::{Node, Operation, Part, Problem};
+use super::problem::{Node, Operation, Problem, Subquestion};
 use super::{Family, Group, families};
 use crate::PUBLIC_URL;
 use crate::explain::sources::source_name;
@@ -100,7 +100,7 @@ pub fn numbered_student(number: usize) -> String {
 
 /// The problems of one student.
 #[derive(Debug, Serialize)]
-pub struct Sheet {
+pub struct StudentSheet {
     /// The student's name, or `None` if all students get this sheet.
     pub student: Option<String>,
     /// The seed of the whole quiz.
@@ -135,9 +135,13 @@ pub enum Document {
     Key,
 }
 
-impl Sheet {
+impl StudentSheet {
     /// Draws one problem for each family that [`choose`] has returned.
-    pub fn of(chosen: &[&Family], seed: u64, student: Option<&str>) -> Result<Sheet, String> {
+    pub fn of(
+        chosen: &[&Family],
+        seed: u64,
+        student: Option<&str>,
+    ) -> Result<StudentSheet, String> {
         // The seed is part of the name, so that two students never swap sheets from one seed to another. A wide seed comes last,
         // because the hash of the name could otherwise be undone, which would lead from one student's sheet to all others.
         let name = student.unwrap_or_default().to_lowercase();
@@ -158,7 +162,7 @@ impl Sheet {
             }
             problems.push(exercise);
         }
-        Ok(Sheet { student: student.map(String::from), seed, problems, each_group: false })
+        Ok(StudentSheet { student: student.map(String::from), seed, problems, each_group: false })
     }
 
     fn title(&self, document: Document) -> String {
@@ -197,14 +201,14 @@ impl Exercise {
 }
 
 /// Documents as Markdown, which also reads well as plain text.
-pub fn to_markdown(documents: &[(&Sheet, Document)]) -> String {
+pub fn to_markdown(documents: &[(&StudentSheet, Document)]) -> String {
     let texts: Vec<String> =
         documents.iter().map(|(sheet, it)| markdown::document(sheet, *it)).collect();
     texts.join("\n---\n\n")
 }
 
 /// Documents as one HTML file, in which each starts on a right-hand page when it is printed.
-pub fn to_html(documents: &[(&Sheet, Document)]) -> String {
+pub fn to_html(documents: &[(&StudentSheet, Document)]) -> String {
     let title = match documents {
         [(sheet, document)] => sheet.title(*document),
         _ => "Consensus worksheets".to_string(),
@@ -213,7 +217,7 @@ pub fn to_html(documents: &[(&Sheet, Document)]) -> String {
 }
 
 /// Documents as HTML for a page that already has the [`STYLE`].
-pub fn to_articles(documents: &[(&Sheet, Document)]) -> String {
+pub fn to_articles(documents: &[(&StudentSheet, Document)]) -> String {
     (1..)
         .zip(documents)
         .map(|(number, (sheet, it))| html::document(sheet, *it, number == documents.len()))
@@ -221,7 +225,7 @@ pub fn to_articles(documents: &[(&Sheet, Document)]) -> String {
 }
 
 /// The rule that an answer relies on, with its source.
-fn citation(part: &Part) -> String {
+fn citation(part: &Subquestion) -> String {
     format!("{}, {}", part.reason.name, source_name(part.reason.section))
 }
 

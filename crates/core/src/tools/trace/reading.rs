@@ -46,7 +46,7 @@ pub fn read(
     let mut source = source.take(most.saturating_add(1));
 
     let trace = Trace { dialect: Dialect::new(names), ..Trace::default() };
-    let mut reader = Reader { trace, ids: BTreeMap::new(), lives: Vec::new() };
+    let mut reader = TraceReader { trace, ids: BTreeMap::new(), lives: Vec::new() };
     let longest = (most / LINE_SHARE).max(LINE_BYTES);
     let mut bytes = Vec::new();
     for number in 1.. {
@@ -143,7 +143,7 @@ fn number<T: DeserializeOwned>(name: &str, value: Option<&RawValue>) -> Result<T
     field(name, value, "a whole number")
 }
 
-struct Reader {
+struct TraceReader {
     trace: Trace,
     /// The index of each call, by its id.
     ids: BTreeMap<u64, usize>,
@@ -151,7 +151,7 @@ struct Reader {
     lives: Vec<Option<(u64, At)>>,
 }
 
-impl Reader {
+impl TraceReader {
     fn add(&mut self, line_number: u64, text: &[u8]) -> Result<(), String> {
         if self.trace.servers == 0 {
             return self.begin(text);

@@ -4,7 +4,7 @@ use super::counts;
 use super::message::PaxosMessage;
 use super::node::{MultiPaxos, Role};
 use crate::protocol::headline::{Count, Present};
-use crate::protocol::waiting::{Focus, Part, Purpose, Round};
+use crate::protocol::waiting::{Focus, Purpose, Round, RoundPart};
 
 pub fn all(now: &Present<MultiPaxos>, focus: Focus) -> Vec<Round> {
     let of = |node: &MultiPaxos| match &node.role {
@@ -28,11 +28,11 @@ fn round(now: &Present<MultiPaxos>, node: &MultiPaxos, count: Count) -> Option<R
     let own_slot = count.entry;
     let part = move |message: &PaxosMessage| {
         let (ballot, slot, part) = match *message {
-            PaxosMessage::Prepare { ballot, .. } => (ballot, None, Part::Request),
-            PaxosMessage::Promise { ballot, .. } => (ballot, None, Part::Reply),
-            PaxosMessage::Accept { ballot, slot, .. } => (ballot, Some(slot), Part::Request),
-            PaxosMessage::Accepted { ballot, slot } => (ballot, Some(slot), Part::Reply),
-            PaxosMessage::Nack { ballot, .. } => (ballot, own_slot, Part::Rejection),
+            PaxosMessage::Prepare { ballot, .. } => (ballot, None, RoundPart::Request),
+            PaxosMessage::Promise { ballot, .. } => (ballot, None, RoundPart::Reply),
+            PaxosMessage::Accept { ballot, slot, .. } => (ballot, Some(slot), RoundPart::Request),
+            PaxosMessage::Accepted { ballot, slot } => (ballot, Some(slot), RoundPart::Reply),
+            PaxosMessage::Nack { ballot, .. } => (ballot, own_slot, RoundPart::Rejection),
             _ => return None,
         };
         (ballot == own && slot == own_slot).then_some(part)

@@ -10,7 +10,7 @@ use crate::protocol::headline::CountKind;
 use crate::protocol::inspect::{Glyph, Vocabulary};
 use crate::protocol::leadership::Leadership;
 use crate::protocol::phases::MessagePhase;
-use crate::protocol::profile::{Messages, Picture, Profile, Transport, Workload};
+use crate::protocol::profile::{LabPicture, Messages, Profile, Transport, Workload};
 use crate::protocol::quorum_sizes::QUORUM_OPTIONS;
 use crate::protocol::timers::TimerSpec;
 use crate::protocol::variables::{Contents, ProposalVariables, Variables};
@@ -46,7 +46,7 @@ pub(super) const PROFILE: Profile = Profile {
         ("accepts", Domain::Nodes),
     ],
     stances: DESIGN_CHOICES,
-    picture: Picture::Ballots,
+    picture: LabPicture::Ballots,
     leadership: Leadership::FIXED_ROLES,
     timers: &[TimerSpec {
         option: Some(RETRY_AFTER.name),

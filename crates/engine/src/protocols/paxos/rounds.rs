@@ -6,7 +6,7 @@ use super::node::{ACCEPTORS, Paxos};
 use super::phase::Phase;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::headline::{Count, CountKind, Present};
-use crate::protocol::waiting::{Part, Purpose, Round, Task};
+use crate::protocol::waiting::{Purpose, Round, RoundPart, Task};
 use crate::protocols::ballot::Ballot;
 use crate::translation::msg;
 
@@ -75,11 +75,11 @@ fn round(now: &Present<Paxos>, n: Ballot, count: Count) -> Round {
     let is_phase_1 = count.kind == CountKind::Promises;
     let part = move |message: &PaxosMessage| match message {
         _ if message.n() != n => None,
-        PaxosMessage::Prepare { .. } => is_phase_1.then_some(Part::Request),
-        PaxosMessage::Promise { .. } => is_phase_1.then_some(Part::Reply),
-        PaxosMessage::Accept { .. } => (!is_phase_1).then_some(Part::Request),
-        PaxosMessage::Accepted { .. } => (!is_phase_1).then_some(Part::Reply),
-        PaxosMessage::Nack { .. } => Some(Part::Rejection),
+        PaxosMessage::Prepare { .. } => is_phase_1.then_some(RoundPart::Request),
+        PaxosMessage::Promise { .. } => is_phase_1.then_some(RoundPart::Reply),
+        PaxosMessage::Accept { .. } => (!is_phase_1).then_some(RoundPart::Request),
+        PaxosMessage::Accepted { .. } => (!is_phase_1).then_some(RoundPart::Reply),
+        PaxosMessage::Nack { .. } => Some(RoundPart::Rejection),
     };
     let acceptors = now.cluster().with_role(&ACCEPTORS).collect();
     Round::new(Purpose::Task, n.epoch().number, count, acceptors, part)

@@ -8,7 +8,7 @@ use crate::protocol::headline::CountKind;
 use crate::protocol::inspect::{Glyph, Vocabulary};
 use crate::protocol::leadership::Leadership;
 use crate::protocol::phases::MessagePhase;
-use crate::protocol::profile::{MainAction, Picture, Profile};
+use crate::protocol::profile::{LabPicture, MainAction, Profile};
 use crate::protocol::refusals::Refusals;
 use crate::protocol::timers::TimerSpec;
 use crate::protocol::words::Words;
@@ -31,7 +31,7 @@ pub(super) const PROFILE: Profile = Profile {
     options: &[&VIEW_CHANGE_TIMEOUT, &CHECKPOINT_INTERVAL, &STATUS_INTERVAL],
     stances: DESIGN_CHOICES,
     runs_with: &[("client-network", "on"), ("client-retry", "200ms")],
-    picture: Picture::Certificates,
+    picture: LabPicture::Certificates,
     leadership: Leadership { other_roles: &["backup", "changing"], ..Leadership::LEADER },
     timers: &[
         TimerSpec::timeout("view-change"),

@@ -7,7 +7,7 @@ use super::message::PbftMessage;
 use super::node::Pbft;
 use super::rules::{SUSPECT, VIEW_CHANGE_QUORUM};
 use crate::protocol::headline::Present;
-use crate::protocol::waiting::{Focus, Part, Purpose, Round};
+use crate::protocol::waiting::{Focus, Purpose, Round, RoundPart};
 use crate::translation::{msg, tr};
 
 type Now<'a> = Present<'a, Pbft>;
@@ -33,8 +33,8 @@ fn votes(now: &Now, replica: &Pbft, focus: Focus) -> Option<Round> {
     let view = own.view;
     let part = move |message: &PbftMessage| {
         let (assignment, part) = match message {
-            PbftMessage::PrePrepare(it) if phase == Phase::Prepare => (it, Part::Request),
-            PbftMessage::Vote(of, it, _) if *of == phase => (it, Part::reply(*it == own)),
+            PbftMessage::PrePrepare(it) if phase == Phase::Prepare => (it, RoundPart::Request),
+            PbftMessage::Vote(of, it, _) if *of == phase => (it, RoundPart::reply(*it == own)),
             _ => return None,
         };
         (assignment.view == view && assignment.sequence == sequence).then_some(part)
@@ -53,7 +53,8 @@ fn votes(now: &Now, replica: &Pbft, focus: Focus) -> Option<Round> {
 fn view_change(now: &Now, replica: &Pbft) -> Round {
     let view = replica.stable.view + u64::from(!replica.stable.is_changing);
     let part = move |message: &PbftMessage| {
-        matches!(message, PbftMessage::ViewChange(it) if it.view == view).then_some(Part::Reply)
+        matches!(message, PbftMessage::ViewChange(it) if it.view == view)
+            .then_some(RoundPart::Reply)
     };
     let count = counts::view_changes(now, replica, view);
     let round = Round::new(Purpose::NewLeader, view, count, now.voters(), part)

@@ -6,7 +6,7 @@ use super::node::QuorumRegister;
 use super::operation::{Pending, Phase};
 use crate::protocol::cluster::NodeId;
 use crate::protocol::headline::Present;
-use crate::protocol::waiting::{Focus, Part, Purpose, Round};
+use crate::protocol::waiting::{Focus, Purpose, Round, RoundPart};
 use crate::translation::tr;
 
 pub fn all(now: &Present<QuorumRegister>, focus: Focus) -> Vec<Round> {
@@ -22,10 +22,10 @@ fn round(now: &Present<QuorumRegister>, node: NodeId, pending: &Pending) -> Roun
     let is_query = matches!(pending.phase, Phase::Query(_));
     let part = move |message: &RegisterMessage| match (message, is_query) {
         (Query { call, .. }, true) | (Store { call, .. }, false) => {
-            (*call == own).then_some(Part::Request)
+            (*call == own).then_some(RoundPart::Request)
         }
         (QueryReply { call, .. }, true) | (StoreReply { call, .. }, false) => {
-            (*call == own).then_some(Part::Reply)
+            (*call == own).then_some(RoundPart::Reply)
         }
         _ => None,
     };

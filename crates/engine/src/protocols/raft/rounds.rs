@@ -7,7 +7,7 @@ use super::rules::{COMMIT_CURRENT_TERM, READ_AFTER_OWN_ENTRY};
 use crate::protocol::cluster::NodeSet;
 use crate::protocol::headline::Present;
 use crate::protocol::quorum_sizes::QuorumKind::{Commit, Election};
-use crate::protocol::waiting::{Focus, Part, Purpose, Round};
+use crate::protocol::waiting::{Focus, Purpose, Round, RoundPart};
 use crate::translation::tr;
 
 pub fn all(now: &Present<Raft>, focus: Focus) -> Vec<Round> {
@@ -24,10 +24,10 @@ fn election(now: &Present<Raft>, server: &Raft) -> Option<Round> {
     let own = server.stable.current_term + u64::from(is_pre_vote);
     let part = move |message: &RaftMessage| match (message, is_pre_vote) {
         (RaftMessage::RequestVote { term, .. }, false)
-        | (RaftMessage::PreVote { term, .. }, true) => (*term == own).then_some(Part::Request),
+        | (RaftMessage::PreVote { term, .. }, true) => (*term == own).then_some(RoundPart::Request),
         (RaftMessage::RequestVoteReply { request_term, granted, .. }, false)
         | (RaftMessage::PreVoteReply { request_term, granted, .. }, true) => {
-            (*request_term == own).then_some(Part::reply(*granted))
+            (*request_term == own).then_some(RoundPart::reply(*granted))
         }
         _ => None,
     };
@@ -60,13 +60,15 @@ fn replication(now: &Present<Raft>, leader: &Raft, index: u64) -> Option<Round> 
     // A follower that lacks earlier entries gets those first, so their messages count too.
     let part = move |message: &RaftMessage| match message {
         RaftMessage::AppendEntries { term, prev, entries, .. } if *term == own => {
-            (prev.index >= index || !entries.is_empty()).then_some(Part::Request)
+            (prev.index >= index || !entries.is_empty()).then_some(RoundPart::Request)
         }
-        RaftMessage::InstallSnapshot(_) => Some(Part::Request),
+        RaftMessage::InstallSnapshot(_) => Some(RoundPart::Request),
         RaftMessage::AppendEntriesReply { request_term, outcome, .. } if *request_term == own => {
             match outcome {
-                Outcome::Matches { match_index } => (*match_index >= index).then_some(Part::Reply),
-                Outcome::Conflicts { .. } => Some(Part::Rejection),
+                Outcome::Matches { match_index } => {
+                    (*match_index >= index).then_some(RoundPart::Reply)
+                }
+                Outcome::Conflicts { .. } => Some(RoundPart::Rejection),
             }
         }
         _ => None,
@@ -84,10 +86,10 @@ fn read(now: &Present<Raft>, leader: &Raft, focus: Focus) -> Option<Round> {
     let own = leader.stable.current_term;
     let part = move |message: &RaftMessage| match message {
         RaftMessage::AppendEntries { term, round, .. } => {
-            (*term == own && round.0 >= awaited?).then_some(Part::Request)
+            (*term == own && round.0 >= awaited?).then_some(RoundPart::Request)
         }
         RaftMessage::AppendEntriesReply { term, request_term, round, .. } => {
-            (*request_term == own && round.0 >= awaited?).then_some(Part::reply(*term == own))
+            (*request_term == own && round.0 >= awaited?).then_some(RoundPart::reply(*term == own))
         }
         _ => None,
     };

@@ -9,7 +9,7 @@ use crate::protocol::headline::CountKind;
 use crate::protocol::inspect::{Glyph, Vocabulary};
 use crate::protocol::leadership::Leadership;
 use crate::protocol::phases::MessagePhase;
-use crate::protocol::profile::{Guarantee, Picture, Profile, Workload};
+use crate::protocol::profile::{Guarantee, LabPicture, Profile, Workload};
 use crate::protocol::refusals::Refusals;
 use crate::protocol::timers::TimerSpec;
 use crate::protocol::transaction::PRESUMED_ABORT;
@@ -37,7 +37,7 @@ pub(super) const PROFILE: Profile = Profile {
     options: &[&COOPERATIVE, &VOTE_TIMEOUT, &DECISION_TIMEOUT, &IDLE_TIMEOUT],
     extensions: &[&PRESUMED_ABORT],
     stances: DESIGN_CHOICES,
-    picture: Picture::Transaction,
+    picture: LabPicture::Transaction,
     leadership: Leadership::FIXED_ROLES,
     timers: &[
         TimerSpec::timeout("vote"),

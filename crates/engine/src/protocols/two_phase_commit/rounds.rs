@@ -8,7 +8,7 @@ use super::rules::{NO_ABORT_AFTER_YES, RESEND_DECISION};
 use crate::protocol::cluster::NodeId;
 use crate::protocol::headline::{Count, CountKind, Present};
 use crate::protocol::transaction::Status;
-use crate::protocol::waiting::{Part, Purpose, Round, Task};
+use crate::protocol::waiting::{Purpose, Round, RoundPart, Task};
 use crate::translation::{msg, tr};
 
 const DECIDING: Task = Task::new(
@@ -40,8 +40,8 @@ pub fn all<P: Host>(now: &Present<P>) -> Vec<Round> {
 fn votes<P: Host>(now: &Present<P>) -> Option<Round> {
     let (node, _) = coordinator(now).filter(|(_, it)| it.phase == Phase::Voting)?;
     let part = |message: &CommitMessage| match message {
-        CommitMessage::Prepare => Some(Part::Request),
-        CommitMessage::Vote { is_yes } => Some(Part::reply(*is_yes)),
+        CommitMessage::Prepare => Some(RoundPart::Request),
+        CommitMessage::Vote { is_yes } => Some(RoundPart::reply(*is_yes)),
         _ => None,
     };
     Some(Round::new(Purpose::Task, 0, votes_at(now, node)?, participants(now.cluster()), part))
@@ -50,8 +50,8 @@ fn votes<P: Host>(now: &Present<P>) -> Option<Round> {
 fn acknowledgments<P: Host>(now: &Present<P>) -> Option<Round> {
     let (node, it) = coordinator(now).filter(|(_, it)| matches!(it.phase, Phase::Decided(_)))?;
     let part = |message: &CommitMessage| match message {
-        CommitMessage::Decided(_) => Some(Part::Request),
-        CommitMessage::Ack => Some(Part::Reply),
+        CommitMessage::Decided(_) => Some(RoundPart::Request),
+        CommitMessage::Ack => Some(RoundPart::Reply),
         _ => None,
     };
 
@@ -73,8 +73,8 @@ fn acknowledgments<P: Host>(now: &Present<P>) -> Option<Round> {
 /// Any one node that knows the decision can end a participant's wait.
 fn decision<P: Host>(now: &Present<P>, me: NodeId) -> Round {
     let part = |message: &CommitMessage| match message {
-        CommitMessage::DecisionRequest => Some(Part::Request),
-        CommitMessage::Decided(_) => Some(Part::Reply),
+        CommitMessage::DecisionRequest => Some(RoundPart::Request),
+        CommitMessage::Decided(_) => Some(RoundPart::Reply),
         _ => None,
     };
     let others = now.cluster().founders() - me.into();

@@ -7,7 +7,7 @@ use crate::protocol::cluster::MemberRole;
 use crate::protocol::domain::{Domain, Numbering};
 use crate::protocol::inspect::Glyph;
 use crate::protocol::phases::MessagePhase;
-use crate::protocol::profile::{Guarantee, Picture, Profile, Workload};
+use crate::protocol::profile::{Guarantee, LabPicture, Profile, Workload};
 use crate::protocol::refusals::Refusals;
 use crate::protocol::timers::TimerSpec;
 use crate::protocol::words::Words;
@@ -74,7 +74,7 @@ pub(super) const PROFILE: Profile = Profile {
     ],
     extensions: raft::options::EXTENSIONS,
     stances: DESIGN_CHOICES,
-    picture: Picture::ReplicatedTransaction,
+    picture: LabPicture::ReplicatedTransaction,
     timers: &[
         TimerSpec::ELECTION,
         TimerSpec::HEARTBEAT,

@@ -8,7 +8,7 @@ use super::rules::FINALIZE;
 use super::state::{Leading, Looking, Phase, Role};
 use crate::protocol::digest::Digest;
 use crate::protocol::headline::Present;
-use crate::protocol::waiting::{Focus, Part, Purpose, Round};
+use crate::protocol::waiting::{Focus, Purpose, Round, RoundPart};
 use crate::translation::{msg, tr};
 
 pub fn all(now: &Present<Zab>, focus: Focus) -> Vec<Round> {
@@ -28,7 +28,8 @@ pub fn all(now: &Present<Zab>, focus: Focus) -> Vec<Round> {
 fn election(now: &Present<Zab>, server: &Zab, looking: &Looking) -> Option<Round> {
     let own = server.notification();
     let part = move |message: &ZabMessage| {
-        matches!(message, ZabMessage::Notification(it) if it.agrees(&own)).then_some(Part::Vote)
+        matches!(message, ZabMessage::Notification(it) if it.agrees(&own))
+            .then_some(RoundPart::Vote)
     };
 
     let is_candidate = own.vote.leader == server.me;
@@ -46,7 +47,7 @@ fn election(now: &Present<Zab>, server: &Zab, looking: &Looking) -> Option<Round
 
 fn followers(now: &Present<Zab>, leader: &Zab) -> Option<Round> {
     let part =
-        |it: &ZabMessage| matches!(it, ZabMessage::FollowerInfo { .. }).then_some(Part::Reply);
+        |it: &ZabMessage| matches!(it, ZabMessage::FollowerInfo { .. }).then_some(RoundPart::Reply);
     let count = counts::followers(now, leader)?;
     let round = Round::new(Purpose::Candidacy, 0, count, now.voters(), part);
     Some(round.with_silence(msg!("{node} is not connected.")))
@@ -54,9 +55,9 @@ fn followers(now: &Present<Zab>, leader: &Zab) -> Option<Round> {
 
 fn promises(now: &Present<Zab>, leader: &Zab, own: u64) -> Option<Round> {
     let part = move |message: &ZabMessage| match message {
-        ZabMessage::LeaderInfo { epoch, .. } if *epoch == own => Some(Part::Request),
+        ZabMessage::LeaderInfo { epoch, .. } if *epoch == own => Some(RoundPart::Request),
         ZabMessage::AckEpoch { epoch, current_epoch, .. } if *epoch == own => {
-            Some(Part::reply(current_epoch.is_some()))
+            Some(RoundPart::reply(current_epoch.is_some()))
         }
         _ => None,
     };
@@ -65,9 +66,9 @@ fn promises(now: &Present<Zab>, leader: &Zab, own: u64) -> Option<Round> {
 
 fn synchronization(now: &Present<Zab>, leader: &Zab, own: u64) -> Option<Round> {
     let part = move |message: &ZabMessage| match message {
-        ZabMessage::NewLeader { epoch, .. } if *epoch == own => Some(Part::Request),
-        ZabMessage::AckLeader { epoch } if *epoch == own => Some(Part::Reply),
-        ZabMessage::Ack { zxid } if *zxid == Zxid::of_epoch(own) => Some(Part::Reply),
+        ZabMessage::NewLeader { epoch, .. } if *epoch == own => Some(RoundPart::Request),
+        ZabMessage::AckLeader { epoch } if *epoch == own => Some(RoundPart::Reply),
+        ZabMessage::Ack { zxid } if *zxid == Zxid::of_epoch(own) => Some(RoundPart::Reply),
         _ => None,
     };
     Some(Round::new(Purpose::Candidacy, own, counts::synced(now, leader)?, now.voters(), part))
@@ -80,8 +81,10 @@ fn proposal(now: &Present<Zab>, leader: &Zab, leading: &Leading, focus: Focus) -
 
     let own = history.zxid(index);
     let part = move |message: &ZabMessage| match message {
-        ZabMessage::Propose { transaction, .. } if transaction.zxid == own => Some(Part::Request),
-        ZabMessage::Ack { zxid } if *zxid == own => Some(Part::Reply),
+        ZabMessage::Propose { transaction, .. } if transaction.zxid == own => {
+            Some(RoundPart::Request)
+        }
+        ZabMessage::Ack { zxid } if *zxid == own => Some(RoundPart::Reply),
         _ => None,
     };
     let count = counts::acks(now, leader, index)?;

@@ -7,7 +7,7 @@ use quorarium_core::scenario::diagnostic::Diagnostic;
 use quorarium_core::scenario::parse::parse_statement;
 use quorarium_core::session::Session;
 use quorarium_core::session::past::bookmark::{Bookmark, BranchPoint};
-use quorarium_core::tools::can_this_happen::question::{Predicate, Subject};
+use quorarium_core::tools::can_this_happen::question::{Predicate, QuestionSubject};
 use quorarium_core::tools::can_this_happen::roll_call;
 use quorarium_core::tools::can_this_happen::search::{Search, Verdict};
 use quorarium_core::tools::can_this_happen::topics::Topics;
@@ -143,7 +143,7 @@ fn branch_name(search: &Search, condition: usize) -> String {
         (_, Some(Predicate::Declared(_) | Predicate::AcceptTwo)) => {
             search.id.replace(['-', ':'], " ")
         }
-        ((Subject::Entry(entry), _), Some(Predicate::Lost | Predicate::SafeToApply)) => {
+        ((QuestionSubject::Entry(entry), _), Some(Predicate::Lost | Predicate::SafeToApply)) => {
             format!("entry {} is lost", entry.index)
         }
         ((_, text), _) => {
@@ -153,13 +153,13 @@ fn branch_name(search: &Search, condition: usize) -> String {
     }
 }
 
-fn cell(subject: &Subject, topics: &Topics) -> Option<Target> {
+fn cell(subject: &QuestionSubject, topics: &Topics) -> Option<Target> {
     let entry = subject.entry()?;
     Some(Target::Cell(topics.owner(entry)?, entry.index))
 }
 
 /// The index that decides a goal: that of its entry, or the last one in its candidate's log.
-fn deciding_index(subject: &Subject, topics: &Topics) -> Option<u64> {
+fn deciding_index(subject: &QuestionSubject, topics: &Topics) -> Option<u64> {
     let node = topics.nodes.iter().position(|it| Some(it.as_str()) == subject.node());
     Some(subject.entry().or_else(|| topics.logs[node?].last())?.index)
 }

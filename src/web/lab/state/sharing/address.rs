@@ -191,7 +191,7 @@ mod tests {
     use super::*;
     use crate::web::lab::state::open_session;
     use crate::web::lab::state::sharing::LabTask;
-    use quorarium_core::scenario::picture_parts::Part;
+    use quorarium_core::scenario::picture_parts::PicturePart;
 
     #[test]
     fn a_link_has_the_picture_and_its_parts_but_not_the_story_panel() {
@@ -205,14 +205,20 @@ mod tests {
             ["picture=plain,indexes", "story=text"]
         );
         let parts = lab.run.session().picture(None).parts;
-        assert!([Part::Indexes, Part::Timers, Part::Terms].into_iter().all(|part| parts.has(part)));
+        assert!(
+            [PicturePart::Indexes, PicturePart::Timers, PicturePart::Terms]
+                .into_iter()
+                .all(|part| parts.has(part))
+        );
     }
 
     #[test]
     fn a_part_that_is_chosen_under_view_replaces_the_authors_and_is_kept_in_the_address() {
         let mut lab =
             LabState::new(open_session("cluster zookeeper 3\npicture plain with locks\n").unwrap());
-        for (shown, address) in [(Some(Part::Tree), "picture=plain,tree"), (None, "picture=full")] {
+        for (shown, address) in
+            [(Some(PicturePart::Tree), "picture=plain,tree"), (None, "picture=full")]
+        {
             lab.run_lab_task(LabTask::SwitchPart("tree".to_string()));
             assert_eq!(
                 (lab.shown_subject(), &*lab.parameters().shared.to_string()),

@@ -2,7 +2,7 @@
 
 use super::LabState;
 use crate::web::crash::{self, Notes};
-use crate::web::lab::state::reader::{self, Reader};
+use crate::web::lab::state::reader::{self, StoryReader};
 use quorarium_core::catalog::find_protocol;
 use quorarium_core::scenario::diagnostic::{Diagnostic, ErrorKind};
 use quorarium_core::scenario::parse::is_history;
@@ -222,7 +222,7 @@ impl LabState {
         self.sharing.story_branch.clone_from(&own_branch);
         link.left.into_iter().for_each(|step| self.run.end_scenario_at(step));
         if self.view_options.story.is_none() && reader::is_story(self.run.session()) {
-            self.reader = Reader::reading(own_branch);
+            self.reader = StoryReader::reading(own_branch);
         }
         self.story.bad_file.take();
         self.playback.narration = self.run.sentence();

@@ -4,7 +4,7 @@ use super::StoryTab;
 use crate::web::action::commands::commands;
 use crate::web::action::{Commands, UiAction};
 use crate::web::lab::state::LabState;
-use crate::web::lab::state::reader::{self, Reader};
+use crate::web::lab::state::reader::{self, StoryReader};
 use crate::web::lab::state::sharing::{LabTask, Origin, ScenarioText};
 use quorarium_core::scenario::section;
 use quorarium_core::scenario::statement::Statement;
@@ -213,16 +213,16 @@ impl LabState {
             Command::ForgetFile => self.story.bad_file = None,
             Command::Present => {
                 self.view_options.toggle_presenting();
-                self.go_to_start(Reader::presenting(self.sharing.story_branch.clone()));
+                self.go_to_start(StoryReader::presenting(self.sharing.story_branch.clone()));
             }
             Command::Read => {
                 self.view_options.story = None;
-                self.go_to_start(Reader::reading(self.sharing.story_branch.clone()));
+                self.go_to_start(StoryReader::reading(self.sharing.story_branch.clone()));
             }
         }
     }
 
-    fn go_to_start(&mut self, reader: Reader) {
+    fn go_to_start(&mut self, reader: StoryReader) {
         if let Some(first) = self.listed_stops().first().map(StoryStop::place)
             && first.branch != self.run.shown.branch()
         {

@@ -7,7 +7,7 @@ use crate::web::lab::state::suggestions::{self, Suggestion};
 use crate::web::lab::view::toolbar::view_label;
 use crate::web::widgets::dialog::item;
 use crate::web::widgets::icon::{self, icon};
-use quorarium_core::scenario::picture_parts::Part;
+use quorarium_core::scenario::picture_parts::PicturePart;
 use quorarium_core::site::link::View;
 use quorarium_engine::protocol::headline::capitalised;
 use quorarium_engine::translation::tr;
@@ -18,12 +18,12 @@ pub fn views(state: &LabState, is_lab: bool) -> Html {
         let (data, name) = view_label(*view);
         switch(data, name, *view == state.view_options.view, format!("view {}", view.name()))
     };
-    let subject = |part: Part| {
+    let subject = |part: PicturePart| {
         let name = match part {
-            Part::Locks => tr!("Locks"),
-            Part::Pipe => tr!("Queue and batches"),
-            Part::Tree => tr!("Each server's data"),
-            Part::Configurations => tr!("Configurations"),
+            PicturePart::Locks => tr!("Locks"),
+            PicturePart::Pipe => tr!("Queue and batches"),
+            PicturePart::Tree => tr!("Each server's data"),
+            PicturePart::Configurations => tr!("Configurations"),
             _ => tr!("Pods and machines"),
         };
         let action = LabTask::SwitchPart(part.word().to_string());

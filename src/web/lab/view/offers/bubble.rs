@@ -10,7 +10,7 @@ use quorarium_core::lesson::Control;
 use quorarium_core::picture::layouts::description::Description;
 use quorarium_core::picture::parts::node::role_name;
 use quorarium_core::picture::parts::target::Target;
-use quorarium_core::scenario::picture_parts::Part;
+use quorarium_core::scenario::picture_parts::PicturePart;
 use quorarium_core::scene::NodeScene;
 use quorarium_core::session::resolving::moves::Move;
 use quorarium_engine::protocol::cluster::{ClientId, NodeId};
@@ -52,7 +52,7 @@ pub fn sentence(state: &LabState, picture: &Description, target: Target) -> Opti
 /// Says no more about a node than the picture does.
 fn describe(node: &NodeScene, picture: &Description) -> String {
     let (name, role) = (&node.name, role_name(node));
-    let has_log = node.has_log && node.part.is_none() && picture.shows(Part::Logs);
+    let has_log = node.has_log && node.part.is_none() && picture.shows(PicturePart::Logs);
 
     // A picture may leave out no-ops and compacted entries, and the number must not contradict it.
     let log = node.view.as_ref().map(|view| &view.log).filter(|_| has_log);
@@ -63,7 +63,7 @@ fn describe(node: &NodeScene, picture: &Description) -> String {
     match log.filter(is_plain).map_or(0, Vec::len) {
         _ if !node.up => tr!("{name} has crashed.", name),
         _ if node.paused => tr!("{name} is paused.", name),
-        _ if !picture.shows(Part::Roles) => tr!("{name} is running.", name),
+        _ if !picture.shows(PicturePart::Roles) => tr!("{name} is running.", name),
         0 => tr!("{name}'s role is {role}.", name, role),
         1 => tr!("{name}'s role is {role}, and its log has 1 entry.", name, role),
         count => {
@@ -173,7 +173,9 @@ fn request(state: &LabState, picture: &Description, target: Target) -> Option<Ac
             let leader = scene.nodes[place].leads().then_some(NodeId(place as u8))?;
             Writer { to: Some(leader), ..Writer::default() }
         }
-        Target::Node(place) if picture.shows(Part::Logs) && state.hands_on.withheld.is_empty() => {
+        Target::Node(place)
+            if picture.shows(PicturePart::Logs) && state.hands_on.withheld.is_empty() =>
+        {
             Writer { to: Some(NodeId(place as u8)), ..Writer::default() }
         }
         Target::Client(place) => {

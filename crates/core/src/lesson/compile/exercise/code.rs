@@ -1,6 +1,6 @@
 //! Finds the starter and the solution of an exercise: in a block, in a file, in the previous part, or through edits.
 
-use super::super::blocks::Reader;
+use super::super::blocks::BlockReader;
 use super::{ExerciseText, Fence, Pieces};
 use crate::scenario::diagnostic::Diagnostic;
 use quorarium_engine::protocol::code::Fault;
@@ -56,7 +56,7 @@ pub(super) struct Code {
     pub continues: bool,
 }
 
-impl Reader<'_> {
+impl BlockReader<'_> {
     pub(super) fn code(
         &mut self,
         read: &ExerciseText,

@@ -1,6 +1,6 @@
 //! Puts the tests of an exercise together from a built-in suite, the lesson's own scenarios and its search settings.
 
-use super::super::blocks::Reader;
+use super::super::blocks::BlockReader;
 use super::{ExerciseText, Fence, Pieces};
 use crate::catalog::custom::is_custom;
 use crate::catalog::own_node;
@@ -29,7 +29,7 @@ pub(super) struct SearchText {
     setup: Option<Vec<Spanned<String>>>,
 }
 
-impl Reader<'_> {
+impl BlockReader<'_> {
     pub(super) fn plan(
         &mut self,
         read: &ExerciseText,

@@ -24,7 +24,7 @@ const SIZES: [(i32, bool); 6] =
 
 /// The certificate that a column shows for every node.
 #[derive(Clone, Copy)]
-pub struct Subject {
+pub struct ShownCertificate {
     /// The name of the message that is signed.
     pub title: &'static str,
     number: u64,
@@ -32,7 +32,7 @@ pub struct Subject {
     pub needed: usize,
 }
 
-impl Subject {
+impl ShownCertificate {
     pub fn at(self, node: &NodeScene) -> Option<&Signatures> {
         of(node).iter().find(|it| (it.title, it.number) == (self.title, self.number))
     }
@@ -55,13 +55,17 @@ impl Subject {
 
 /// The certificates of the view change or the request that an author has chosen or that is being counted. Once a request is over,
 /// the checkpoint that covers it takes their place.
-pub fn subjects(scene: &Scene, counted: Option<&Count>) -> Vec<Subject> {
+pub fn subjects(scene: &Scene, counted: Option<&Count>) -> Vec<ShownCertificate> {
     let all =
         |title: &'static str| scene.nodes.iter().flat_map(of).filter(move |it| it.title == title);
     let latest = |title| all(title).map(|it| it.number).max();
     let subject = |title, number| {
         let known = all(title).next().map(|it| it.needed);
-        Subject { title, number, needed: known.unwrap_or(scene.quorums.commit(scene.nodes.len())) }
+        ShownCertificate {
+            title,
+            number,
+            needed: known.unwrap_or(scene.quorums.commit(scene.nodes.len())),
+        }
     };
 
     let running = counted.or(scene.extras.counts.first());
@@ -94,7 +98,7 @@ pub fn subjects(scene: &Scene, counted: Option<&Count>) -> Vec<Subject> {
 
 #[derive(Clone, Copy)]
 pub struct Column {
-    pub subject: Subject,
+    pub subject: ShownCertificate,
     pub left: i32,
     /// The radius of a signature.
     pub radius: i32,
@@ -130,7 +134,7 @@ impl Column {
 
     /// The longest heading that fits. The names of messages are not translated.
     pub fn heading(&self) -> String {
-        let Subject { title, needed, number } = self.subject;
+        let ShownCertificate { title, needed, number } = self.subject;
         let parts = match (title, needed) {
             ("Prepare", 1) => "PrePrepare".to_string(),
             ("Prepare", 2) => "PrePrepare + Prepare".to_string(),
@@ -150,8 +154,8 @@ impl Column {
 
 /// Places the columns at the end of the logs, as large as they fit. If two do not fit, only the one
 /// that is being counted stays.
-pub fn place(subjects: &[Subject], counted: Option<&Count>, rows: Rows) -> Vec<Column> {
-    let in_size = |subjects: &[Subject], (radius, has_words): (i32, bool)| {
+pub fn place(subjects: &[ShownCertificate], counted: Option<&Count>, rows: Rows) -> Vec<Column> {
+    let in_size = |subjects: &[ShownCertificate], (radius, has_words): (i32, bool)| {
         let radius = radius.min(rows.pitch / 2 - 25).max(85.min(rows.pitch / 2 - 5));
         let mut columns = Vec::new();
         let mut right = rows.log.1 - 60;
@@ -164,9 +168,10 @@ pub fn place(subjects: &[Subject], counted: Option<&Count>, rows: Rows) -> Vec<C
         }
         (right - rows.log.0 >= LOG_LEAST).then_some(columns)
     };
-    let largest = |subjects: &[Subject]| SIZES.iter().find_map(|size| in_size(subjects, *size));
+    let largest =
+        |subjects: &[ShownCertificate]| SIZES.iter().find_map(|size| in_size(subjects, *size));
 
-    let is_counted = |it: &&Subject| counted.is_some_and(|count| it.is_counted_by(count));
+    let is_counted = |it: &&ShownCertificate| counted.is_some_and(|count| it.is_counted_by(count));
     let main = subjects.iter().find(is_counted).or(subjects.last());
     largest(subjects).or_else(|| largest(&[*main?])).unwrap_or_default()
 }

@@ -9,7 +9,7 @@ use crate::picture::parts::free_space::around;
 use crate::picture::parts::layout::{Bounds, length};
 use crate::picture::parts::message;
 use crate::picture::{Anchor, Form, Point, Shape};
-use crate::scenario::picture_parts::Part;
+use crate::scenario::picture_parts::PicturePart;
 use crate::scene::MessageScene;
 use quorarium_engine::translation::displayed;
 
@@ -49,7 +49,7 @@ impl Words {
         }
         fields.truncate(FIELDS_MAX);
 
-        let has_note = scene.shows(Part::CardNotes)
+        let has_note = scene.shows(PicturePart::CardNotes)
             && fields.is_empty()
             && (1..=NOTE_MAX).contains(&card.note.len());
         let entries = if card.label.is_empty() { &card.cells[..] } else { &[] };

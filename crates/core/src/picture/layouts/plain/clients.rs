@@ -5,14 +5,15 @@ use super::words::Type;
 use crate::picture::parts::layout::{Bounds, count, tenths};
 use crate::picture::parts::target::Target;
 use crate::picture::{Anchor, Form, Length, Point, Shape};
-use crate::scenario::picture_parts::Part;
+use crate::scenario::picture_parts::PicturePart;
 use crate::scene::MessageEnd;
 use crate::scene::plain_contents::Caller;
 use quorarium_engine::translation::tr;
 
 pub(super) fn is_person(plan: &Plan, caller: &Caller) -> bool {
     let name = plan.scene.name_of(&caller.end);
-    plan.scene.shows(Part::People) || plan.settings.people.iter().any(|person| person == name)
+    plan.scene.shows(PicturePart::People)
+        || plan.settings.people.iter().any(|person| person == name)
 }
 
 pub(super) fn width(plan: &Plan, caller: &Caller) -> i32 {
@@ -30,7 +31,7 @@ pub(super) fn height(plan: &Plan) -> i32 {
 pub(super) fn column_width(plan: &Plan) -> i32 {
     let status = match plan.is_narrow() {
         true => (tenths(plan.frame.width) / 4).min(plan.font.size * 6),
-        false if plan.scene.shows(Part::Requests) => {
+        false if plan.scene.shows(PicturePart::Requests) => {
             (tenths(plan.frame.width) * 2 / 15).max(plan.font.size * 7)
         }
         false => plan.font.size * 7,

@@ -1,12 +1,12 @@
 //! Chooses the entries that a plain picture shows of each log, and the room that they need.
 
 use super::words::{Boxed, Type, is_numbered, named};
-use crate::scenario::picture_parts::Part;
+use crate::scenario::picture_parts::PicturePart;
 use crate::scene::consequences::Mark;
 use crate::scene::{ClientScene, NodeScene, Scene};
 use quorarium_engine::protocol::command::{CommandKind, written};
 use quorarium_engine::protocol::inspect::LogCell;
-use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::protocol::profile::LabPicture;
 use quorarium_engine::translation::tr;
 
 /// The number of entries that a log keeps room for.
@@ -34,7 +34,7 @@ impl Needs {
         let reserved = &scene.extras.settings.reserved;
         let command = named(scene, &reserved.longest_command);
         let value_width = font.box_width(&command);
-        if !scene.reserves(Part::Logs) {
+        if !scene.reserves(PicturePart::Logs) {
             return Needs { value_width, ..Needs::default() };
         }
 
@@ -44,7 +44,7 @@ impl Needs {
             () if scene.extras.has_zxids => "0.0 ".to_string(),
             () => format!("{}{} ", scene.vocabulary.letter, scene.vocabulary.sample),
         };
-        let has_indexes = scene.reserves(Part::Indexes) && is_log(scene);
+        let has_indexes = scene.reserves(PicturePart::Indexes) && is_log(scene);
         let index = if has_indexes { "0: " } else { "" };
         let commands = [command.as_str()].into_iter().chain(has_indexes.then_some("no-op"));
         let mut texts = Vec::from_iter(commands.map(|command| format!("{index}{number}{command}")));
@@ -65,17 +65,21 @@ impl Needs {
 }
 
 pub(super) fn is_log(scene: &Scene) -> bool {
-    scene.has_log && scene.picture != Picture::Ballots
+    scene.has_log && scene.picture != LabPicture::Ballots
 }
 
 /// True if the logs have no-ops and configuration entries. Under indexes, leaving them out would make gaps.
 pub(super) fn shows_noops(scene: &Scene) -> bool {
-    scene.shows(Part::Indexes) || scene.shows(Part::NoOps)
+    scene.shows(PicturePart::Indexes) || scene.shows(PicturePart::NoOps)
 }
 
 /// The index of the entry that the picture is about.
 fn subject(scene: &Scene) -> Option<u64> {
-    if scene.shows(Part::Count) && is_log(scene) { scene.count.as_ref()?.entry } else { None }
+    if scene.shows(PicturePart::Count) && is_log(scene) {
+        scene.count.as_ref()?.entry
+    } else {
+        None
+    }
 }
 
 /// The first committed entry that a node has not applied, if it has just served a stale read. Its log would
@@ -87,7 +91,7 @@ pub(super) fn unapplied<'s>(scene: &Scene, node: &'s NodeScene) -> Option<&'s Lo
     };
     let mut readers = scene.clients.iter().filter(is_marked);
     let has_served = readers.any(|client| scene.nodes[client.node].name == node.name);
-    if !has_served || !scene.shows(Part::Consequences) {
+    if !has_served || !scene.shows(PicturePart::Consequences) {
         return None;
     }
     let log = &node.view.as_ref()?.log;
@@ -131,7 +135,7 @@ impl<'s> Log<'s> {
             }),
         };
         let named = scene.extras.settings.named_indexes.iter().min().copied();
-        let in_view = subject.or(named.filter(|_| scene.shows(Part::Indexes)));
+        let in_view = subject.or(named.filter(|_| scene.shows(PicturePart::Indexes)));
         let end = cells.iter().position(|cell| Some(cell.index) == in_view);
         let end = end.map_or(cells.len(), |position| position + 1);
         let mut holders = scene.count.iter().flat_map(|count| count.in_all_groups().iter());
@@ -142,7 +146,7 @@ impl<'s> Log<'s> {
 
     fn boxed(&self, cell: &LogCell) -> Boxed {
         let mut entry = Boxed::entry(self.scene, cell);
-        if is_log(self.scene) && self.scene.shows(Part::Indexes) {
+        if is_log(self.scene) && self.scene.shows(PicturePart::Indexes) {
             entry.text = format!("{}: {}", cell.index, entry.text);
         }
         entry.cite(self.scene, self.node, cell.index);

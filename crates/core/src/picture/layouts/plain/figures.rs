@@ -12,7 +12,7 @@ use crate::picture::parts::node::{self, Attention};
 use crate::picture::parts::sign::{self, Sign};
 use crate::picture::parts::viewpoint::StageParams;
 use crate::picture::{Anchor, Form, Point, Shape};
-use crate::scenario::picture_parts::Part;
+use crate::scenario::picture_parts::PicturePart;
 use crate::scene::{NodeScene, Scene};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::epoch::Epoch;
@@ -32,7 +32,7 @@ pub(super) fn shapes(plan: &mut Plan, layout: &Layout, params: StageParams) -> V
             is_tab_stop: params.selected.unwrap_or_default() == index,
         };
         let color = hue(scene, node::epoch(node));
-        if scene.shows(Part::Timers) {
+        if scene.shows(PicturePart::Timers) {
             all.extend(node::timer_arc(index, node, layout, params.clock));
         }
 
@@ -81,7 +81,7 @@ fn fill_with_name(parts: &mut Vec<Shape>, font: Type) {
 pub(super) fn badge_room(plan: &Plan) -> i32 {
     let scene = plan.scene;
     let widest = BADGE.widest(scene.members().map(|it| scene.vocabulary.number(10, &it.name)));
-    if scene.reserves(Part::Terms) { widest + 140 } else { 0 }
+    if scene.reserves(PicturePart::Terms) { widest + 140 } else { 0 }
 }
 
 /// A term, ballot or epoch as people write it, unless it is 0.
@@ -98,7 +98,7 @@ fn badge(plan: &mut Plan, index: usize, node: &NodeScene) -> Option<Shape> {
     let epoch = view.epoch;
     let is_led = scene.nodes.iter().any(|it| it.leads() && node::epoch(it) == epoch);
     let is_worn = node.part.is_some() || view.glyph != Glyph::Circle || !is_led;
-    if !scene.shows(Part::Terms)
+    if !scene.shows(PicturePart::Terms)
         || !is_worn
         || (variables::has_promises(scene) && plan.has_log(index))
     {
@@ -127,7 +127,7 @@ fn badge(plan: &mut Plan, index: usize, node: &NodeScene) -> Option<Shape> {
 
 /// The mark of a node that the tally counts, or whose reply is a rejection or still in flight.
 fn tick(plan: &Plan, index: usize, color: &str) -> Option<Shape> {
-    let count = plan.scene.count.as_ref().filter(|_| plan.scene.shows(Part::Count))?;
+    let count = plan.scene.count.as_ref().filter(|_| plan.scene.shows(PicturePart::Count))?;
     let Point { x, y } = plan.places[index];
     let at = Point::new(x.0 + plan.radius * 9 / 10, y.0 + plan.radius * 9 / 10);
     let radius = (plan.font.size * 3 / 4).min(plan.radius / 2);
@@ -139,7 +139,7 @@ fn tick(plan: &Plan, index: usize, color: &str) -> Option<Shape> {
 fn value(plan: &mut Plan, index: usize, node: &NodeScene) -> Option<Shape> {
     if plan.has_log(index)
         || plan.arrangement != Arrangement::Ring
-        || !(plan.scene.shows(Part::Values) || plan.scene.shows(Part::Logs))
+        || !(plan.scene.shows(PicturePart::Values) || plan.scene.shows(PicturePart::Logs))
     {
         return None;
     }

@@ -6,7 +6,7 @@ use super::words::{hue, name_of, reworded};
 use crate::picture::parts::count;
 use crate::picture::parts::layout::Bounds;
 use crate::picture::{Anchor, Form, Point, Shape};
-use crate::scenario::picture_parts::Part;
+use crate::scenario::picture_parts::PicturePart;
 use crate::scene::consequences::{Mark, violations_label};
 use crate::scene::decided::cell_at;
 use quorarium_engine::protocol::command::written;
@@ -14,7 +14,7 @@ use quorarium_engine::protocol::epoch::Epoch;
 use quorarium_engine::protocol::headline::Count;
 use quorarium_engine::protocol::inspect::LogCell;
 use quorarium_engine::protocol::invariant;
-use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::protocol::profile::LabPicture;
 use quorarium_engine::translation::{displayed, lookup, tr};
 
 /// The width in pixels from which both lines stand side by side.
@@ -22,7 +22,8 @@ const WIDE: u32 = 640;
 
 /// True if the tally and the other words each have a line of their own.
 fn has_two_lines(plan: &Plan) -> bool {
-    plan.frame.width < WIDE && (plan.scene.reserves(Part::Count) || plan.scene.reserves(Part::Key))
+    plan.frame.width < WIDE
+        && (plan.scene.reserves(PicturePart::Count) || plan.scene.reserves(PicturePart::Key))
 }
 
 pub(super) fn height(plan: &Plan) -> i32 {
@@ -62,7 +63,7 @@ pub(super) fn dock(plan: &Plan) -> Option<Bounds> {
 
 pub(super) fn tally(plan: &Plan) -> Option<String> {
     let scene = plan.scene;
-    if !scene.shows(Part::Count) {
+    if !scene.shows(PicturePart::Count) {
         return None;
     }
     let counted = scene.count.as_ref()?;
@@ -72,14 +73,14 @@ pub(super) fn tally(plan: &Plan) -> Option<String> {
         counted.known.iter().next().and_then(|it| scene.nodes.get(it.index())?.latest_view());
     let entry = holder.zip(counted.entry).and_then(|(view, index)| cell_at(&view.log, index));
     Some(match entry {
-        Some(entry) if scene.shows(Part::Key) && scene.has_leaders() => {
+        Some(entry) if scene.shows(PicturePart::Key) && scene.has_leaders() => {
             of_entry(plan, counted, entry)
         }
         _ => {
             // The longer words name the count's term or ballot.
             let short = format!("{share} {}", reworded(scene, &counted.subject()));
             let long = format!("{share} {}", reworded(scene, &count::subject(scene, counted)));
-            let is_known = counted.entry.is_some() || scene.shows(Part::Terms);
+            let is_known = counted.entry.is_some() || scene.shows(PicturePart::Terms);
             let fits = plan.font.width(&long) <= first_line(plan).width() - 2 * GAP;
             if is_known && fits { long } else { short }
         }
@@ -142,7 +143,7 @@ fn trouble(plan: &Plan) -> Option<(&'static str, String)> {
     if let Some(words) = violations_label(&titles, &fits) {
         return Some(("word strong violated", words));
     }
-    if !plan.scene.shows(Part::Consequences) {
+    if !plan.scene.shows(PicturePart::Consequences) {
         return None;
     }
     let (words, short) = match plan.scene.consequences.marks.last()? {
@@ -165,13 +166,14 @@ fn key(plan: &Plan) -> Vec<Shape> {
     let scene = plan.scene;
     let mut boxes =
         scene.members().flat_map(|node| Log::of(scene, node).window(entries::LATEST, &|_| true));
-    let labels_values = scene.picture == Picture::Ballots
-        && !scene.shows(Part::LatestCard)
+    let labels_values = scene.picture == LabPicture::Ballots
+        && !scene.shows(PicturePart::LatestCard)
         && scene.messages.iter().any(|message| !message.card.cells.is_empty());
-    let has_card = scene.shows(Part::Card) && (scene.extras.message.is_some() || labels_values);
+    let has_card =
+        scene.shows(PicturePart::Card) && (scene.extras.message.is_some() || labels_values);
     if has_card
-        || !scene.shows(Part::Key)
-        || !scene.shows(Part::Logs)
+        || !scene.shows(PicturePart::Key)
+        || !scene.shows(PicturePart::Logs)
         || !boxes.any(|entry| entry.class.contains(" hol "))
     {
         return Vec::new();

@@ -9,7 +9,7 @@ use super::words::{Boxed, is_numbered};
 use crate::picture::parts::layout::{Bounds, count};
 use crate::picture::parts::tally;
 use crate::picture::{Anchor, Point, Shape};
-use crate::scenario::picture_parts::Part;
+use crate::scenario::picture_parts::PicturePart;
 use crate::scene::decided::cell_at;
 use crate::scene::{NodeScene, Scene};
 use quorarium_engine::protocol::inspect::LogCell;
@@ -49,7 +49,7 @@ fn last_of(node: &NodeScene) -> u64 {
 
 fn boxed(plan: &Plan, cell: &LogCell) -> Boxed {
     let entry = Boxed::entry(plan.scene, cell);
-    if plan.scene.shows(Part::Commands) {
+    if plan.scene.shows(PicturePart::Commands) {
         return entry;
     }
     let letter = if plan.is_narrow() { "" } else { plan.scene.vocabulary.letter };
@@ -87,7 +87,7 @@ impl Grid {
     /// The indexes that fit into this width. Returns `None` if the picture has no indexes, or no room for one.
     pub fn new(plan: &Plan, room: i32) -> Option<Grid> {
         let scene = plan.scene;
-        if !scene.shows(Part::Indexes) || !is_log(scene) {
+        if !scene.shows(PicturePart::Indexes) || !is_log(scene) {
             return None;
         }
 
@@ -150,7 +150,7 @@ impl Grid {
 
     /// The width at which an entry need not grow for any later command.
     fn steady_width(&self, plan: &Plan) -> i32 {
-        match (plan.scene.shows(Part::Commands), self.is_compact) {
+        match (plan.scene.shows(PicturePart::Commands), self.is_compact) {
             (false, _) => plan.font.size * 3,
             (true, false) => plan.entries.cell_width,
             (true, true) => plan.font.compact_width(&[&plan.entries.command, "no-op"]),

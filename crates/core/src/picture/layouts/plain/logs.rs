@@ -7,8 +7,8 @@ use super::words::Boxed;
 use crate::picture::parts::layout::{Bounds, count};
 use crate::picture::parts::tally;
 use crate::picture::{Anchor, Form, Point, Shape};
-use crate::scenario::picture_parts::Part;
-use quorarium_engine::protocol::profile::Picture;
+use crate::scenario::picture_parts::PicturePart;
+use quorarium_engine::protocol::profile::LabPicture;
 use quorarium_engine::translation::tr;
 
 /// The space around an entry.
@@ -16,7 +16,7 @@ pub(super) const PADDING: i32 = 60;
 
 /// False if the logs need no place.
 pub(super) fn has_room(plan: &Plan) -> bool {
-    plan.scene.reserves(Part::Logs)
+    plan.scene.reserves(PicturePart::Logs)
 }
 
 /// The width of a log that shows this many of the widest entries, and counts the others.
@@ -74,8 +74,9 @@ fn highlights(plan: &Plan) -> Vec<Shape> {
 /// A store without a log needs no explanation, and appears with its first value.
 pub(super) fn is_shown(plan: &Plan) -> bool {
     let scene = plan.scene;
-    let is_store = scene.shows(Part::Stores) && !scene.has_log && scene.picture != Picture::Ballots;
-    if is_store { scene.has_stored_value() } else { scene.shows(Part::Logs) }
+    let is_store =
+        scene.shows(PicturePart::Stores) && !scene.has_log && scene.picture != LabPicture::Ballots;
+    if is_store { scene.has_stored_value() } else { scene.shows(PicturePart::Logs) }
 }
 
 /// The indexes, or else the word for the logs.
@@ -88,7 +89,7 @@ fn heading(plan: &Plan) -> Option<Shape> {
     }
 
     let title = match scene.picture {
-        Picture::Ballots => tr!("Accepted"),
+        LabPicture::Ballots => tr!("Accepted"),
         _ if scene.has_log => tr!("Logs"),
         _ => tr!("Stored"),
     };

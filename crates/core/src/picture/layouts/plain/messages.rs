@@ -9,10 +9,10 @@ use crate::picture::parts::layout::{Bounds, along, length};
 use crate::picture::parts::message::Flights;
 use crate::picture::parts::target::Target;
 use crate::picture::{Form, Length, Point, Shape};
-use crate::scenario::picture_parts::Part;
+use crate::scenario::picture_parts::PicturePart;
 use crate::scene::{MessageEnd, MessageScene};
 use quorarium_engine::protocol::inspect::LogCell;
-use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::protocol::profile::LabPicture;
 use quorarium_engine::protocol::time::Micros;
 use quorarium_engine::translation::tr;
 
@@ -34,7 +34,7 @@ impl<'a> Messages<'a> {
         let scene = plan.scene;
         let selected = flights.selected.or(scene.extras.message);
         let mut moving = Vec::new();
-        if !scene.shows(Part::Latency) || scene.network_manual {
+        if !scene.shows(PicturePart::Latency) || scene.network_manual {
             let trips = flights.trips.iter().filter(|it| it.is_drawn() || it.is_docked);
             moving.extend(
                 trips.map(|it| (&it.message, if it.is_docked { 0 } else { it.progress() })),
@@ -44,7 +44,7 @@ impl<'a> Messages<'a> {
             let subject = scene.messages.iter().find(|it| Some(it.number) == selected);
             let has_left = |it: &&MessageScene| {
                 it.sent < clock
-                    || scene.shows(Part::Targets)
+                    || scene.shows(PicturePart::Targets)
                     || mark(plan, it).is_some()
                     || subject.is_some_and(|subject| subject.kind == it.kind)
             };
@@ -60,18 +60,18 @@ impl<'a> Messages<'a> {
         // The subject may be the message that has just arrived and decided something.
         let deciding = scene.moment.as_ref().and_then(|it| it.deciding.as_ref());
         if let Some(message) = deciding
-            && !scene.shows(Part::Latency)
+            && !scene.shows(PicturePart::Latency)
             && Some(message.number) == scene.extras.message
             && moving.iter().all(|it| it.0.number != message.number)
         {
             moving.push((message, 1_000));
         }
 
-        let shows_routine =
-            scene.shows(Part::Heartbeats) || (scene.shows(Part::Targets) && scene.network_manual);
+        let shows_routine = scene.shows(PicturePart::Heartbeats)
+            || (scene.shows(PicturePart::Targets) && scene.network_manual);
         moving.retain(|(it, _)| {
             Some(it.number) == selected
-                || (scene.shows(Part::Messages) && (shows_routine || !is_routine(plan, it)))
+                || (scene.shows(PicturePart::Messages) && (shows_routine || !is_routine(plan, it)))
         });
         let all = moving
             .into_iter()
@@ -110,14 +110,14 @@ impl<'a> Messages<'a> {
         if let Some(chosen) = messages().find(|message| Some(message.number) == self.selected) {
             return vec![chosen];
         }
-        if plan.scene.shows(Part::LatestCard) {
+        if plan.scene.shows(PicturePart::LatestCard) {
             return Vec::from_iter(messages().rfind(|message| !message.card.is_heartbeat));
         }
 
         // Other messages would compete with the caption. But proposals have no log that says which value is in flight.
         let mut valued: Vec<&MessageScene> = Vec::new();
         for message in messages().filter(|message| !message.card.cells.is_empty()) {
-            if plan.scene.picture == Picture::Ballots
+            if plan.scene.picture == LabPicture::Ballots
                 && valued.iter().all(|other| other.card != message.card)
             {
                 valued.push(message);
@@ -127,7 +127,7 @@ impl<'a> Messages<'a> {
     }
 
     pub fn cards(&self, plan: &mut Plan) -> Vec<Shape> {
-        if !plan.scene.shows(Part::Card) {
+        if !plan.scene.shows(PicturePart::Card) {
             return Vec::new();
         }
         let mut lines = network::lines(plan);

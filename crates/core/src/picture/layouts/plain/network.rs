@@ -7,11 +7,11 @@ use crate::picture::parts::layout::{Bounds, along};
 use crate::picture::parts::partition::distance;
 use crate::picture::parts::{links, node};
 use crate::picture::{Form, Point, Shape};
-use crate::scenario::picture_parts::Part;
+use crate::scenario::picture_parts::PicturePart;
 use crate::scene::{MessageEnd, Scene};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::inspect::Glyph;
-use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::protocol::profile::LabPicture;
 
 /// True for a leader, a candidate, a proposer or a coordinator.
 fn is_hub(scene: &Scene, index: usize) -> bool {
@@ -42,7 +42,7 @@ pub(super) fn is_in_use(plan: &Plan, from: usize, to: usize) -> bool {
 /// True if a link is drawn faintly. A triangle has so few links that they cannot distract.
 fn is_idle(plan: &Plan, from: usize, to: usize) -> bool {
     let is_triangle = plan.members.len() <= 3 && plan.arrangement == Arrangement::Ring;
-    !plan.scene.shows(Part::Targets) && !is_triangle && !is_in_use(plan, from, to)
+    !plan.scene.shows(PicturePart::Targets) && !is_triangle && !is_in_use(plan, from, to)
 }
 
 /// The links that cross no wall. A removed server is outside the cluster, unless a leader still sends to it.
@@ -64,7 +64,7 @@ fn drawn(plan: &Plan) -> Vec<(usize, usize, Route)> {
 /// its cards may cover the faint ones, which carry nothing.
 pub(super) fn lines(plan: &Plan) -> Vec<[MessageEnd; 2]> {
     let matters = |(from, to, _): &(usize, usize, Route)| {
-        plan.scene.picture != Picture::Ballots || !is_idle(plan, *from, *to)
+        plan.scene.picture != LabPicture::Ballots || !is_idle(plan, *from, *to)
     };
     let links = drawn(plan)
         .into_iter()

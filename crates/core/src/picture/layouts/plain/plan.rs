@@ -2,16 +2,16 @@
 
 use super::grid::Grid;
 use super::obstacle::{Obstacle, RING_CLIENTS_MAX};
-use super::subjects::{self, Subject};
+use super::subjects::{self, SubjectPainter};
 use super::variables::Column;
 use super::walls::Walls;
 use super::words::{Type, named, reworded};
 use super::{columns, entries, footer, ring, rows, variables};
-use crate::picture::parts::free_space::{Room, around};
+use crate::picture::parts::free_space::{FreeSpace, around};
 use crate::picture::parts::layout::{Beside, Bounds, Layout, count, outer_radius, tenths};
 use crate::picture::parts::node;
 use crate::picture::{Frame, Point};
-use crate::scenario::picture_parts::Part;
+use crate::scenario::picture_parts::PicturePart;
 use crate::scene::plain_contents::{Caller, PlainContents};
 use crate::scene::plain_settings::PlainSettings;
 use crate::scene::{MessageEnd, NodeScene, Scene};
@@ -72,7 +72,7 @@ pub(super) struct Plan<'a> {
     pub frame: Frame,
     pub font: Type,
     /// What is drawn in place of the logs and the clients.
-    pub subject: Option<&'static Subject>,
+    pub subject: Option<&'static SubjectPainter>,
     /// The cluster's members, in the order in which they are drawn. While the picture is being arranged, these are all seats.
     pub members: Vec<usize>,
     /// The same with the members that only other stops draw. A server that is started later has an index beyond the scene's.
@@ -113,9 +113,9 @@ pub(super) struct Plan<'a> {
     pub footer: Bounds,
 
     /// Where labels and cards may stand.
-    pub room: Room,
+    pub room: FreeSpace,
     /// Where tokens may stand. They keep off the words, but can touch a node.
-    pub token_room: Room,
+    pub token_room: FreeSpace,
 }
 
 impl<'a> Plan<'a> {
@@ -151,8 +151,8 @@ impl<'a> Plan<'a> {
         plan.logs.retain(|(node, _)| *node < scene.nodes.len());
         let is_shown = |caller: &Caller| {
             let is_featured = scene.extras.settings.featured_clients.contains(&caller.name);
-            scene.shows(Part::Clients)
-                && (scene.shows(Part::IdleClients) || is_featured || !caller.is_idle())
+            scene.shows(PicturePart::Clients)
+                && (scene.shows(PicturePart::IdleClients) || is_featured || !caller.is_idle())
         };
         let clients =
             std::mem::take(&mut plan.callers).into_iter().zip(std::mem::take(&mut plan.clients));
@@ -217,7 +217,10 @@ impl<'a> Plan<'a> {
 
         let callers = contents.clients.iter().map(|client| Caller {
             outcome: reworded(scene, &client.outcome),
-            command: named(scene, if scene.shows(Part::Requests) { &client.command } else { "" }),
+            command: named(
+                scene,
+                if scene.shows(PicturePart::Requests) { &client.command } else { "" },
+            ),
             ..client.clone()
         });
         Plan {
@@ -252,8 +255,8 @@ impl<'a> Plan<'a> {
             walls: Walls::default(),
             swing: 0,
             footer: Bounds::of(frame).padded(-font.size),
-            room: Room::new(Bounds::of(frame)),
-            token_room: Room::new(Bounds::of(frame)),
+            room: FreeSpace::new(Bounds::of(frame)),
+            token_room: FreeSpace::new(Bounds::of(frame)),
         }
     }
 

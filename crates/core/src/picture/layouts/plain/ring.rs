@@ -6,8 +6,8 @@ use super::polygon::{self, Polygon};
 use super::{clients, footer, grid, logs, table, two_sides};
 use crate::picture::Point;
 use crate::picture::parts::layout::{Bounds, count, tenths};
-use crate::scenario::picture_parts::Part;
-use quorarium_engine::protocol::profile::Picture;
+use crate::scenario::picture_parts::PicturePart;
+use quorarium_engine::protocol::profile::LabPicture;
 use quorarium_engine::protocol::sort::sort_by_number;
 
 /// The least width of a table beside the nodes.
@@ -34,7 +34,7 @@ pub(super) fn arrange(plan: &mut Plan) -> Result<(), Obstacle> {
         return Err(Obstacle::TooManyClients);
     }
     if let Some(role) = others.first().and_then(|node| plan.scene.nodes[*node].part)
-        && plan.scene.picture != Picture::Ballots
+        && plan.scene.picture != LabPicture::Ballots
     {
         return Err(Obstacle::Role(role.name));
     }
@@ -59,15 +59,15 @@ pub(super) fn arrange(plan: &mut Plan) -> Result<(), Obstacle> {
 /// The width of a table beside the nodes. The acceptors' values alone need little, and leave the rest to their links.
 fn table_width(plan: &Plan) -> i32 {
     let usual = (tenths(plan.frame.width) * 2 / 5).max(TABLE_LEAST);
-    let has_columns = table::has_variables(plan) || plan.scene.shows(Part::Promises);
+    let has_columns = table::has_variables(plan) || plan.scene.shows(PicturePart::Promises);
     let is_tall_slide = plan.scene.extras.is_on_slide && 2 * plan.frame.height > plan.frame.width;
     match plan.scene.picture {
         _ if !table::is_needed(plan) => 0,
-        Picture::Ballots if !has_columns => {
+        LabPicture::Ballots if !has_columns => {
             logs::width_for(plan, 1).max(plan.font.size * 8).min(usual)
         }
         // On a 4:3 slide, the width limits the nodes, so they get what the story's entries do not need.
-        _ if is_tall_slide && !has_columns && plan.scene.reserves(Part::Indexes) => {
+        _ if is_tall_slide && !has_columns && plan.scene.reserves(PicturePart::Indexes) => {
             grid::width_for_story(plan).clamp(TABLE_LEAST, usual)
         }
         _ => usual,
@@ -76,7 +76,7 @@ fn table_width(plan: &Plan) -> i32 {
 
 /// True if a table beside the nodes would hold an entry. On a phone, only the values of acceptors are short enough.
 fn may_have_table_beside(plan: &Plan) -> bool {
-    let is_too_narrow = plan.is_narrow() && plan.scene.picture != Picture::Ballots;
+    let is_too_narrow = plan.is_narrow() && plan.scene.picture != LabPicture::Ballots;
     !table::is_needed(plan) || (!is_too_narrow && logs::width_for(plan, 1) <= table_width(plan))
 }
 
@@ -100,7 +100,7 @@ fn place(plan: &mut Plan, storing: &[usize], others: &[usize]) -> Option<()> {
         right: width - margin,
         ..network
     };
-    let is_polygon = plan.scene.picture != Picture::Ballots;
+    let is_polygon = plan.scene.picture != LabPicture::Ballots;
     let heights = if is_polygon {
         if beside > 0 {
             network.right -= table::name_width(plan) + size;

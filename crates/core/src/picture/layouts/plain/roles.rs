@@ -11,14 +11,14 @@ use crate::picture::parts::attachment::Attachment;
 use crate::picture::parts::layout::{Bounds, tenths};
 use crate::picture::parts::node;
 use crate::picture::{Anchor, Point, Shape};
-use crate::scenario::picture_parts::Part;
+use crate::scenario::picture_parts::PicturePart;
 use crate::scene::MessageEnd;
 use crate::scene::decided::cell_at;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::command::written;
 use quorarium_engine::protocol::inspect::{Glyph, Signatures};
 use quorarium_engine::protocol::membership::Standing;
-use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::protocol::profile::LabPicture;
 use quorarium_engine::translation::tr;
 
 /// The radius from which a node of a ring has its role inside it, where the role cannot hop.
@@ -59,7 +59,7 @@ pub(super) fn shapes(plan: &mut Plan) -> Vec<Shape> {
 pub(super) fn describe(plan: &Plan, index: usize) -> String {
     let mut words = vec![plan.name(index).to_string(), role(plan, index).0.to_string()];
     words.extend(remark(plan, index));
-    if plan.scene.shows(Part::Logs) && !plan.scene.hides_log_of(&plan.scene.nodes[index]) {
+    if plan.scene.shows(PicturePart::Logs) && !plan.scene.hides_log_of(&plan.scene.nodes[index]) {
         let entries =
             Log::of(plan.scene, &plan.scene.nodes[index]).window(entries::LATEST, &|_| true);
         words.extend(entries.into_iter().map(|entry| entry.text));
@@ -79,7 +79,11 @@ pub(super) fn role(plan: &Plan, index: usize) -> (&'static str, bool) {
     let standing = node.latest_view().and_then(|view| view.standing);
     if node.up && node.paused {
         (tr!("paused"), true)
-    } else if node.leads() && is_replaced && scene.has_leaders() && scene.shows(Part::Answers) {
+    } else if node.leads()
+        && is_replaced
+        && scene.has_leaders()
+        && scene.shows(PicturePart::Answers)
+    {
         (tr!("stale leader"), true)
     } else if !stands_out && standing == Some(Standing::Outside) {
         (tr!("not a member"), true)
@@ -109,7 +113,8 @@ fn remark(plan: &Plan, index: usize) -> Option<String> {
     if let Some(cell) = entries::unapplied(plan.scene, &plan.scene.nodes[index]) {
         return Some(tr!("{entry} not applied", entry = named(plan.scene, &written(cell.name()))));
     }
-    let view = plan.scene.nodes[index].view.as_ref().filter(|_| plan.scene.shows(Part::Remarks))?;
+    let view =
+        plan.scene.nodes[index].view.as_ref().filter(|_| plan.scene.shows(PicturePart::Remarks))?;
     if let Some(proposal) = &view.proposal
         && let (Some(own), Some(value)) = (&proposal.own, &proposal.value)
         && own != value
@@ -140,7 +145,7 @@ fn shown_role(plan: &Plan, index: usize, room: i32) -> Option<(String, &'static 
     }
 
     let node = &plan.scene.nodes[index];
-    if node.up && !plan.scene.shows(Part::Roles) {
+    if node.up && !plan.scene.shows(PicturePart::Roles) {
         return None;
     }
     Some(match (remark(plan, index), role(plan, index)) {
@@ -203,7 +208,7 @@ fn beside(plan: &mut Plan, index: usize) -> Option<Shape> {
     }
 
     let width = plan.font.width(name);
-    let is_polygon = plan.scene.picture != Picture::Ballots;
+    let is_polygon = plan.scene.picture != LabPicture::Ballots;
     let fixed = is_polygon.then(|| polygon::role_place(plan, index, width));
     let place = match fixed.filter(|place| plan.token_room.is_free(*place)) {
         Some(place) => {
@@ -228,7 +233,7 @@ fn with_belongings(plan: &Plan, index: usize) -> Option<Bounds> {
             ..figure
         };
     }
-    let has_value = plan.scene.shows(Part::Values) || plan.scene.shows(Part::Logs);
+    let has_value = plan.scene.shows(PicturePart::Values) || plan.scene.shows(PicturePart::Logs);
     if has_value && !plan.has_log(index) && !has_values_below(plan) {
         figure.left -= plan.entries.value_width;
     }

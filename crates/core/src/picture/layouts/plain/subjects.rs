@@ -1,6 +1,6 @@
 //! The parts that draw what a story is about, in place of the logs: a lock, a tree of data, pods, members or a load.
 //!
-//! Their code is a download of its own, so the rest of the picture reaches it only through a [`Subject`].
+//! Their code is a download of its own, so the rest of the picture reaches it only through a [`SubjectPainter`].
 
 mod bands;
 mod chips;
@@ -19,7 +19,7 @@ use super::plan::Plan;
 use super::route::Route;
 use crate::picture::Shape;
 use crate::picture::parts::layout::{Bounds, tenths};
-use crate::scenario::picture_parts::Part;
+use crate::scenario::picture_parts::PicturePart;
 use crate::scene::{MessageEnd, MessageScene, Scene};
 use crate::services::copies::Copies;
 use crate::services::etcd;
@@ -39,8 +39,8 @@ const GROWTH: i32 = 13;
 const MARGIN: i32 = 50;
 
 /// The functions that draw one part.
-pub(super) struct Subject {
-    part: Part,
+pub(super) struct SubjectPainter {
+    part: PicturePart,
     prepare: fn(&mut Scene, &Session),
     pub arrange: fn(&mut Plan),
     /// The route of a link between two ends in bands, or of this message.
@@ -66,9 +66,9 @@ impl Layers {
     }
 }
 
-static ALL: [&Subject; 5] =
+static ALL: [&SubjectPainter; 5] =
     [&locks::LOCKS, &tree::TREE, &machines::MACHINES, &configurations::CONFIGURATIONS, &pipe::PIPE];
-static CODE: Deferred<&[&Subject; 5]> = Deferred::new(&ALL);
+static CODE: Deferred<&[&SubjectPainter; 5]> = Deferred::new(&ALL);
 
 /// Makes the subjects available, and so makes their code a part of the caller's download.
 pub fn provide() {
@@ -76,7 +76,7 @@ pub fn provide() {
 }
 
 /// The subject that a scene's picture has, if its code has arrived.
-pub(super) fn of(scene: &Scene) -> Option<&'static Subject> {
+pub(super) fn of(scene: &Scene) -> Option<&'static SubjectPainter> {
     CODE.get()?.iter().copied().find(|subject| scene.shows(subject.part))
 }
 
@@ -86,7 +86,9 @@ pub(super) fn prepare(scene: &mut Scene, session: &Session) {
     match of(scene).filter(|subject| session.subject_parts().contains(&subject.part)) {
         Some(subject) => (subject.prepare)(scene, session),
         None => {
-            Part::SUBJECTS.iter().for_each(|part| scene.extras.settings.parts.set(*part, false));
+            PicturePart::SUBJECTS
+                .iter()
+                .for_each(|part| scene.extras.settings.parts.set(*part, false));
             session.add_plain_contents(scene);
         }
     }
@@ -95,13 +97,18 @@ pub(super) fn prepare(scene: &mut Scene, session: &Session) {
 /// Turns off the parts whose place a subject takes, and adds the contents, with all the clients that the story has.
 fn replace_logs(scene: &mut Scene, session: &Session) {
     let settings = &mut scene.extras.settings;
-    for part in
-        [Part::Logs, Part::Indexes, Part::Stores, Part::Key, Part::LatestCard, Part::Changes]
-    {
+    for part in [
+        PicturePart::Logs,
+        PicturePart::Indexes,
+        PicturePart::Stores,
+        PicturePart::Key,
+        PicturePart::LatestCard,
+        PicturePart::Changes,
+    ] {
         settings.parts.set(part, false);
         settings.reserved.parts.set(part, false);
     }
-    for part in [Part::Clients, Part::IdleClients, Part::Requests] {
+    for part in [PicturePart::Clients, PicturePart::IdleClients, PicturePart::Requests] {
         settings.parts.set(part, true);
     }
     settings.variables.clear();
@@ -162,7 +169,7 @@ fn across(plan: &Plan) -> Bounds {
 
 /// The height of the line below a subject, which names a violated invariant or has the tally.
 fn footer_height(plan: &Plan) -> i32 {
-    if plan.scene.reserves(Part::Count) { footer::height(plan) } else { plan.font.line() }
+    if plan.scene.reserves(PicturePart::Count) { footer::height(plan) } else { plan.font.line() }
 }
 
 /// The area of a subject that needs at least this height. It grows with the frame up to a limit, and is then centered.

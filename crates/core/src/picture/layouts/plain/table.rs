@@ -4,8 +4,8 @@ use super::grid::Grid;
 use super::plan::{GAP, Plan};
 use super::{figures, logs, variables};
 use crate::picture::parts::layout::{Bounds, count, tenths};
-use crate::scenario::picture_parts::Part;
-use quorarium_engine::protocol::profile::Picture;
+use crate::scenario::picture_parts::PicturePart;
+use quorarium_engine::protocol::profile::LabPicture;
 
 /// The space between two rows.
 const BETWEEN: i32 = 24;
@@ -55,7 +55,7 @@ pub(super) fn pitch(plan: &Plan, width: i32) -> i32 {
     let longest = plan.entries.longest.as_str();
     let longest = longest
         .split_once(": ")
-        .filter(|_| plan.scene.reserves(Part::Indexes))
+        .filter(|_| plan.scene.reserves(PicturePart::Indexes))
         .map_or(longest, |(_, entry)| entry);
     let (_, height) = plan.font.box_size(longest, logs::entry_room(plan, room));
     height + plan.font.size / 4 + BETWEEN
@@ -97,9 +97,9 @@ pub(super) fn place(plan: &mut Plan, nodes: &[usize], area: Bounds) {
     plan.grid = Grid::new(plan, room);
 
     // An acceptor has only one value, and it promises before it accepts, so its variables come first.
-    let is_ballots = plan.scene.picture == Picture::Ballots;
+    let is_ballots = plan.scene.picture == LabPicture::Ballots;
     let width = match () {
-        () if !plan.scene.reserves(Part::Logs) && !logs::is_shown(plan) => 0,
+        () if !plan.scene.reserves(PicturePart::Logs) && !logs::is_shown(plan) => 0,
         () if is_ballots => {
             (plan.entries.width + 2 * logs::PADDING).max(plan.font.size * 8).min(room)
         }

@@ -5,7 +5,7 @@ use super::ring::Heights;
 use super::table;
 use crate::picture::Point;
 use crate::picture::parts::layout::{Bounds, count, outer_radius};
-use crate::scenario::picture_parts::Part;
+use crate::scenario::picture_parts::PicturePart;
 
 /// The greatest distance between two rows of nodes.
 const PITCH_MAX: i32 = 1_500;
@@ -34,7 +34,8 @@ pub(super) fn place(
     let (size, line) = (plan.font.size, plan.font.line());
     let rows = acceptors.len().max(others.len());
     let name = plan.long_name_width();
-    let has_values = plan.scene.reserves(Part::Values) || plan.scene.reserves(Part::Logs);
+    let has_values =
+        plan.scene.reserves(PicturePart::Values) || plan.scene.reserves(PicturePart::Logs);
     let value = if has_values { plan.entries.value_width } else { 0 };
     let is_below = has_values_below(plan);
     if is_below && name > 0 {
@@ -75,7 +76,7 @@ pub(super) fn place(
     }
 
     // Acceptors whose promises have a column wear no badges, and so can stand closer together.
-    let spacing = if plan.scene.shows(Part::Promises) { 22 } else { 24 };
+    let spacing = if plan.scene.shows(PicturePart::Promises) { 22 } else { 24 };
     let height = |radius: i32| {
         let proposer = radius * 25 / 9 + words + 40;
         table::heading_height(plan)

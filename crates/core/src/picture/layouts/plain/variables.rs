@@ -6,10 +6,10 @@ use super::words::{Type, named};
 use crate::picture::parts::gauges;
 use crate::picture::parts::layout::Bounds;
 use crate::picture::{Anchor, Point, Shape};
-use crate::scenario::picture_parts::Part;
+use crate::scenario::picture_parts::PicturePart;
 use crate::scene::{NodeScene, Scene};
 use quorarium_engine::protocol::command::written;
-use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::protocol::profile::LabPicture;
 use quorarium_engine::protocol::value::Value;
 use quorarium_engine::translation::{displayed, tr};
 
@@ -90,10 +90,10 @@ pub(super) struct Column {
 
 /// True if the acceptors' promises have a column, which comes first and replaces their badges.
 pub(super) fn has_promises(scene: &Scene) -> bool {
-    scene.picture == Picture::Ballots
-        && scene.shows(Part::Terms)
-        && scene.shows(Part::Logs)
-        && scene.shows(Part::Promises)
+    scene.picture == LabPicture::Ballots
+        && scene.shows(PicturePart::Terms)
+        && scene.shows(PicturePart::Logs)
+        && scene.shows(PicturePart::Promises)
 }
 
 pub(super) fn width(columns: &[Column]) -> i32 {

@@ -5,7 +5,7 @@ use crate::picture::parts::layout::Bounds;
 use crate::picture::parts::partition::{self, RingWalls, distance};
 use crate::picture::{Point, Shape};
 use quorarium_engine::protocol::cluster::NodeId;
-use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::protocol::profile::LabPicture;
 
 #[derive(Default)]
 pub(super) struct Walls {
@@ -33,7 +33,7 @@ impl Walls {
                     .filter(|node| is_started(node))
                     .map(|node| (plan.places[*node], side(*node))),
             );
-            let is_polygon = plan.scene.picture != Picture::Ballots;
+            let is_polygon = plan.scene.picture != LabPicture::Ballots;
             let bent = if is_polygon {
                 RingWalls::between(&nodes, sides.len(), plan.radius)
             } else {

@@ -3,13 +3,13 @@
 use crate::picture::parts::font::Font;
 use crate::picture::parts::layout::{Bounds, count};
 use crate::picture::{Anchor, Form, Point, Shape};
-use crate::scenario::picture_parts::Part;
+use crate::scenario::picture_parts::PicturePart;
 use crate::scene::{NodeScene, Scene};
 use crate::text::direction::directed;
 use quorarium_engine::protocol::command::{CommandKind, written};
 use quorarium_engine::protocol::epoch::Epoch;
 use quorarium_engine::protocol::inspect::LogCell;
-use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::protocol::profile::LabPicture;
 use quorarium_engine::translation::tr;
 
 /// The font size of an entry that has had to shrink from the small type, in tenths of a pixel. On a slide of 1024 by 768,
@@ -245,23 +245,23 @@ impl Boxed {
 
 /// True if entries begin with their numbers. A zxid or a proposal number is the entry's own, whereas a term is usually left
 /// to the color.
-pub(super) fn is_numbered(scene: &Scene, has: fn(&Scene, Part) -> bool) -> bool {
-    let is_own = scene.extras.has_zxids || scene.picture == Picture::Ballots;
-    (has(scene, Part::Terms) && is_own)
-        || (has(scene, Part::Indexes) && has(scene, Part::EntryTerms))
+pub(super) fn is_numbered(scene: &Scene, has: fn(&Scene, PicturePart) -> bool) -> bool {
+    let is_own = scene.extras.has_zxids || scene.picture == LabPicture::Ballots;
+    (has(scene, PicturePart::Terms) && is_own)
+        || (has(scene, PicturePart::Indexes) && has(scene, PicturePart::EntryTerms))
 }
 
 /// The class of a term's color. Everything has one color in a picture that never shows terms. Gray stands for "no term yet",
 /// which means nothing to a reader before terms are numbered.
 pub(super) fn hue(scene: &Scene, epoch: Epoch) -> String {
-    let has_color =
-        scene.shows(Part::TermColors) && (epoch.number > 0 || scene.reserves(Part::Terms));
+    let has_color = scene.shows(PicturePart::TermColors)
+        && (epoch.number > 0 || scene.reserves(PicturePart::Terms));
     if has_color { scene.hue(epoch) } else { "t1".to_string() }
 }
 
 /// An entry's command. A configuration's own label lists the voters by their short names, and leaves out the learners.
 pub(super) fn name_of(scene: &Scene, cell: &LogCell) -> String {
-    match cell.kind == CommandKind::Configuration && !scene.shows(Part::NoOps) {
+    match cell.kind == CommandKind::Configuration && !scene.shows(PicturePart::NoOps) {
         true => tr!("config").to_string(),
         false => named(scene, &written(cell.name())),
     }

@@ -12,7 +12,7 @@ use crate::picture::parts::target::Target;
 use crate::scene::Scene;
 use crate::services::recipe::view::{Column, Node, Replica, View};
 use crate::services::recipe::{Kind, Token};
-use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::protocol::profile::LabPicture;
 use quorarium_engine::translation::{lookup, tr};
 
 pub(in crate::picture) static TREE: Data = Data {
@@ -123,7 +123,7 @@ fn draw(scene: &Scene, _: Option<Target>, area: Bounds, pen: &mut Pen) {
         let base = area.bottom - 50;
         match line {
             Line::Tree => {
-                let has_znodes = scene.picture == Picture::Recipes;
+                let has_znodes = scene.picture == LabPicture::Recipes;
                 let note = match view.paths.len() - paths {
                     0 => tr!("as committed").to_string(),
                     hidden => tr!("+{hidden} more", hidden),

@@ -1,7 +1,7 @@
 //! Tests that every kind of picture repeats a roll call, and agrees with its tally.
 
 use super::*;
-use crate::explain::stall::Subject;
+use crate::explain::stall::WaitSubject;
 use crate::picture::Frame;
 use crate::picture::layouts::space_time::{self, Arrangement};
 use crate::picture::layouts::stage;
@@ -21,7 +21,7 @@ const SHORT: &str = "cluster raft 5; seed 3; set disk 5ms; set client-network on
 
 fn asked(lines: &str) -> (Session, RollCall) {
     let session = open_within(&lines.replace("; ", "\n"), None).expect(lines).session;
-    let call = session.why_not(Subject::Cluster).and_then(|it| it.roll_call).expect(lines);
+    let call = session.why_not(WaitSubject::Cluster).and_then(|it| it.roll_call).expect(lines);
     (session, call)
 }
 

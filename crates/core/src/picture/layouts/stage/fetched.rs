@@ -86,17 +86,17 @@ pub fn above_console(
 #[cfg(feature = "split")]
 mod chunks {
     use super::*;
-    use quorarium_engine::protocol::profile::Picture;
+    use quorarium_engine::protocol::profile::LabPicture;
 
     /// Fetches the file that holds the code of a picture.
-    pub async fn fetch(picture: Picture) -> Result<(), Missing> {
+    pub async fn fetch(picture: LabPicture) -> Result<(), Missing> {
         match picture {
-            Picture::Ballots => ballots().await,
-            Picture::Transaction => transaction().await,
-            Picture::ReplicatedTransaction => transaction_over_raft().await,
-            Picture::Certificates => certificates().await,
-            Picture::Store => etcd_stages().await,
-            Picture::Recipes => zookeeper_stages().await,
+            LabPicture::Ballots => ballots().await,
+            LabPicture::Transaction => transaction().await,
+            LabPicture::ReplicatedTransaction => transaction_over_raft().await,
+            LabPicture::Certificates => certificates().await,
+            LabPicture::Store => etcd_stages().await,
+            LabPicture::Recipes => zookeeper_stages().await,
             _ => Ok(()),
         }
     }

@@ -8,7 +8,7 @@ use crate::picture::stills::still;
 
 /// The attributes of the innermost element of a path such as `g.node.leader text.nm`, below the root.
 fn attributes(sheet: &str, path: &str, is_dark: bool) -> String {
-    let sheet = Sheet::parse(sheet);
+    let sheet = ParsedSheet::parse(sheet);
     let steps: Vec<_> = path.split(' ').map(|it| it.split_once('.').unwrap_or((it, ""))).collect();
     let classes: Vec<_> = steps.iter().map(|(_, class)| class.replace('.', " ")).collect();
     let mut elements = vec![Element { tag: "svg", class: "", has_role: false }];
@@ -81,7 +81,7 @@ fn the_styles_of_pictures_stay_within_the_supported_subset() {
             assert!(Selector::parse(selector).is_some(), "unsupported selector: {selector}");
         }
     }
-    let sheet = Sheet::parse(&text);
+    let sheet = ParsedSheet::parse(&text);
     let root = [Element { tag: "svg", class: "t1 fleet is-committed", has_role: false }];
     let variables = sheet.resolve(&root, &Variables::default(), false).1.unwrap();
     for Declaration { property, value, .. } in &sheet.declarations {

@@ -11,7 +11,7 @@ use crate::picture::parts::sign::Sign;
 use crate::picture::parts::{links, rivals, rows};
 use crate::picture::{Form, Length, Point, Shape};
 use crate::scene::Scene;
-use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::protocol::profile::LabPicture;
 use quorarium_engine::protocol::timers::TimerKind;
 use quorarium_engine::translation::{lookup, tr};
 
@@ -131,7 +131,7 @@ fn pointer(mark: fn(Point) -> Shape) -> Sample {
 /// Adds the looks in the network: the arc of a timer, and the tokens that have no words on them.
 fn add_network(scene: &Scene, layout: &Layout, shows: Shows, key: &mut Key) {
     let has_timer = |kind| scene.extras.timer_kinds.contains(&kind);
-    let is_signed = scene.picture == Picture::Certificates;
+    let is_signed = scene.picture == LabPicture::Certificates;
     if has_timer(TimerKind::Election) || has_timer(TimerKind::Timeout) {
         let arc = |class, share| {
             Shape::new(class, class, CENTER, Form::Arc { radius: Length(60), share })

@@ -5,7 +5,7 @@ use crate::picture::parts::client::client_position;
 use crate::picture::parts::layout::{Layout, along, length};
 use crate::picture::{Point, Shape};
 use crate::scene::{MessageEnd, MessageScene, Scene};
-use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::protocol::profile::LabPicture;
 
 /// The distance from a client's center to the start of its messages.
 const CLIENT: i32 = 200;
@@ -42,8 +42,8 @@ impl<'a> Lane<'a> {
             to,
             length: length(to.x.0 - from.x.0, to.y.0 - from.y.0).max(1),
             waits_halfway: message.is_reply
-                && (scene.picture == Picture::Ballots || message.card.reports_value()),
-            stands_back: scene.picture == Picture::Ballots
+                && (scene.picture == LabPicture::Ballots || message.card.reports_value()),
+            stands_back: scene.picture == LabPicture::Ballots
                 && !message.is_reply
                 && matches!(message.from, MessageEnd::Node(sender) if sender % 2 == 1),
         })

@@ -5,7 +5,7 @@ use super::lane::Lane;
 use super::stack::{Stack, has_value};
 use super::token::{Face, times};
 use crate::picture::parts::font::Font;
-use crate::picture::parts::free_space::Room;
+use crate::picture::parts::free_space::FreeSpace;
 use crate::picture::parts::layout::{Bounds, Layout, along, length};
 use crate::picture::parts::target::Target;
 use crate::picture::{Point, Shape};
@@ -58,7 +58,7 @@ impl Placed<'_> {
     }
 
     /// Finds a place for the token. In a crowd, it gives up its words, unless they report a value.
-    fn settle(&mut self, room: &Room, layout: &Layout) {
+    fn settle(&mut self, room: &FreeSpace, layout: &Layout) {
         let top = self.stack.top();
         let area = area_of(layout, top.message);
         if self.move_aside(room, area, REACH) {
@@ -75,12 +75,12 @@ impl Placed<'_> {
         // A token that has to cover something still stays inside the picture.
         if !self.move_aside(room, area, REACH_MAX) {
             let whole = Bounds::of(layout.frame);
-            self.move_aside(&Room::new(whole), whole, REACH_MAX);
+            self.move_aside(&FreeSpace::new(whole), whole, REACH_MAX);
         }
     }
 
     /// Replaces a jump from the previous frame's place by one stride around whatever lies between.
-    fn glide(&mut self, from: Point, room: &Room, area: Bounds) {
+    fn glide(&mut self, from: Point, room: &FreeSpace, area: Bounds) {
         let distance = |a: Point, b: Point| length(a.x.0 - b.x.0, a.y.0 - b.y.0);
         let lag = distance(from, self.at);
         if lag <= STRIDE || lag > LAG_MAX {
@@ -98,7 +98,7 @@ impl Placed<'_> {
     }
 
     /// Moves the token to the nearest free place. Returns false if there is none within reach.
-    fn move_aside(&mut self, room: &Room, area: Bounds, reach: i32) -> bool {
+    fn move_aside(&mut self, room: &FreeSpace, area: Bounds, reach: i32) -> bool {
         let wanted = self.extent().padded(MARGIN);
         let near = room.part(wanted.padded(reach).cut_to(area));
         let middle = wanted.middle();
@@ -125,7 +125,7 @@ pub(super) fn tokens<'a>(
     scene: &Scene,
     layout: &Layout,
     stacks: &'a [Stack<'a>],
-    mut room: Room,
+    mut room: FreeSpace,
     previous: &[Shape],
 ) -> Vec<Placed<'a>> {
     let on_lane = |stack: &'a Stack<'a>| {

@@ -36,7 +36,7 @@ fn still(scene: &Scene, frame: Frame, beside: Beside) -> Vec<Shape> {
 
 /// Draws the messages into an otherwise empty picture.
 fn draw_alone(scene: &Scene, layout: &Layout, flights: Flights) -> Layers {
-    draw(scene, layout, flights, &|| Room::new(Bounds::of(layout.frame)))
+    draw(scene, layout, flights, &|| FreeSpace::new(Bounds::of(layout.frame)))
 }
 
 fn text(shape: &Shape) -> String {

@@ -7,7 +7,7 @@ use crate::picture::{Frame, Point};
 use crate::scene::Scene;
 use crate::scene::partition::Side;
 use quorarium_engine::protocol::cluster::NodeId;
-use quorarium_engine::protocol::profile::Picture;
+use quorarium_engine::protocol::profile::LabPicture;
 use quorarium_engine::protocol::sort::sort_by_number;
 
 /// The position of a partition's parts. Everything is empty if the network is not partitioned.
@@ -227,7 +227,7 @@ pub(crate) fn grouped(scene: &Scene, frame: Frame, lay_out: &dyn Fn(Frame) -> La
     let mut layout = lay_out(Frame { height: frame.height.saturating_sub(legend), ..frame });
     let mut areas = Areas { sides, ..Areas::default() };
     let mut members = scene.members_by_side();
-    if scene.picture == Picture::Ballots {
+    if scene.picture == LabPicture::Ballots {
         sort_by_number(&mut members, |node| *node as u64);
     }
     for (part, _) in scene.parts() {

@@ -4,7 +4,7 @@ use super::areas::{Areas, Labels};
 use super::ring_walls::{RingWalls, center, distance};
 use super::{area, size, verdict};
 use crate::picture::parts::font::Font;
-use crate::picture::parts::free_space::Room;
+use crate::picture::parts::free_space::FreeSpace;
 use crate::picture::parts::layout::{Beside, Bounds, Layout, count};
 use crate::picture::parts::node;
 use crate::picture::{Anchor, Point, Shape};
@@ -58,7 +58,7 @@ pub(in crate::picture) fn in_place(sides: &[Side], mut layout: Layout) -> Option
 /// Labels each side on a plate that is shaded like its rows. A crowded side gets only its verdict. If it has no room
 /// even for that, its label names its nodes and stands elsewhere.
 pub(super) fn labels(scene: &Scene, layout: &Layout) -> Vec<(Bounds, Vec<Shape>)> {
-    let mut room = Room::new(layout.rows.table.network);
+    let mut room = FreeSpace::new(layout.rows.table.network);
     room.take(layout.docks.rooms().chain(layout.partition.wall_bounds()));
     room.take(layout.clients.iter().flatten().map(|spot| spot.with_spare()));
     for (place, node) in scene.nodes.iter().enumerate() {
@@ -84,7 +84,7 @@ fn claim(
     layout: &Layout,
     side: &Side,
     (lines, must_be_near): (&[String], bool),
-    room: &mut Room,
+    room: &mut FreeSpace,
 ) -> Option<Bounds> {
     let margins = 2 * (PADDING + CLEARANCE);
     let width = Font::TITLE.widest(lines) + margins;

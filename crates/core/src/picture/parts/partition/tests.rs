@@ -123,7 +123,7 @@ fn every_regrouped_member_is_inside_an_area_of_its_own_side_and_no_link_crosses_
                 // Paxos has walls only between nodes of one role.
                 let crosses_wall = |&(a, b): &(usize, usize)| {
                     let is_walled = scene.picture
-                        != quorarium_engine::protocol::profile::Picture::Ballots
+                        != quorarium_engine::protocol::profile::LabPicture::Ballots
                         || scene.nodes[a].part == scene.nodes[b].part;
                     is_walled && scene.cuts.contains(&(a, b)) && scene.cuts.contains(&(b, a))
                 };

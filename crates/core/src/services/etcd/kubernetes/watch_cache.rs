@@ -22,13 +22,13 @@ pub struct WatchCache {
     /// The revision before the first of these.
     oldest: u64,
     /// Each gets the events after its revision.
-    watches: Vec<Reader>,
+    watches: Vec<CacheReader>,
     /// Each is answered when the cache has its revision.
-    lists: Vec<Reader>,
+    lists: Vec<CacheReader>,
 }
 
 #[derive(Clone)]
-struct Reader {
+struct CacheReader {
     call: Call,
     selector: Selector,
     revision: u64,
@@ -68,7 +68,7 @@ impl WatchCache {
         }
 
         // The cache may have reached the revision that a list request was waiting for.
-        for Reader { call, selector, revision } in std::mem::take(&mut self.lists) {
+        for CacheReader { call, selector, revision } in std::mem::take(&mut self.lists) {
             self.list(call, selector, revision, out);
         }
     }
@@ -100,7 +100,7 @@ impl WatchCache {
         // request. The request is tried again after each event.
         if cached < revision {
             out.cite(&AWAIT_REVISION, facts![client, revision, cache = cached]);
-            self.lists.push(Reader { call, selector, revision });
+            self.lists.push(CacheReader { call, selector, revision });
             return;
         }
 
@@ -128,7 +128,7 @@ impl WatchCache {
         respond(call, Ok(Objects { revision, items: Vec::new() }), out);
 
         // The client first gets the events that it has missed, and then each new one.
-        let watch = Reader { call, selector, revision };
+        let watch = CacheReader { call, selector, revision };
         for event in &self.events {
             watch.notify(event, out);
         }
@@ -149,7 +149,7 @@ impl WatchCache {
     }
 }
 
-impl Reader {
+impl CacheReader {
     /// Sends the part of an event that this watch selects, and returns true if there was any.
     fn notify(&self, event: &Objects, out: &mut Outbox) -> bool {
         let own = self.selector.among(event);

@@ -14,7 +14,7 @@ use std::rc::Rc;
 /// The name for a value whose own name does not affect how it is compared.
 const UNNAMED: &str = "it";
 
-pub struct Reader<'a> {
+pub struct ComparisonReader<'a> {
     session: &'a Session,
     variables: Vec<String>,
 }
@@ -29,9 +29,9 @@ pub struct Test<'a> {
     pub truth: bool,
 }
 
-impl<'a> Reader<'a> {
+impl<'a> ComparisonReader<'a> {
     pub fn new(session: &'a Session) -> Self {
-        Reader { session, variables: session.facts().variable_names() }
+        ComparisonReader { session, variables: session.facts().variable_names() }
     }
 
     pub fn test(

@@ -2,7 +2,7 @@
 //! understood is taken to be possible.
 
 use super::assumptions::starts_empty;
-use super::comparison::{Reader, Test};
+use super::comparison::{ComparisonReader, Test};
 use crate::scenario::condition::{Condition, Expr, Path};
 use crate::scenario::evaluate::{Quantifier, has_variable};
 use crate::session::Session;
@@ -17,18 +17,18 @@ use quorarium_engine::translation::tr;
 type Refutation = Option<Vec<Argument>>;
 
 /// A condition, and the truth value that it is meant to have.
-type Part<'c> = (&'c Condition, bool);
+type Literal<'c> = (&'c Condition, bool);
 
 pub struct Prover<'a> {
     session: &'a Session,
     theorems: Theorems,
     state: AnyState<'a>,
-    reader: Reader<'a>,
+    reader: ComparisonReader<'a>,
 }
 
 impl<'a> Prover<'a> {
     pub fn new(session: &'a Session, theorems: Theorems, state: AnyState<'a>) -> Self {
-        Prover { session, theorems, state, reader: Reader::new(session) }
+        Prover { session, theorems, state, reader: ComparisonReader::new(session) }
     }
 
     pub fn refute(&self, condition: &Condition) -> Refutation {
@@ -37,7 +37,7 @@ impl<'a> Prover<'a> {
 
     /// Refutes a part together with the comparisons around it. Inside `count`, bare variables
     /// belong to the node `counted`.
-    fn refute_all(&self, part: Part, counted: Option<NodeId>, around: &Goal<'a>) -> Refutation {
+    fn refute_all(&self, part: Literal, counted: Option<NodeId>, around: &Goal<'a>) -> Refutation {
         let parts = conjuncts(part);
         let mut goal = around.clone();
         for test in parts.iter().filter_map(|&(it, truth)| self.reader.test(it, truth, counted)) {
@@ -55,7 +55,7 @@ impl<'a> Prover<'a> {
     /// Refutes one of the parts that [`conjuncts`] returns.
     fn refute_one(
         &self,
-        (condition, truth): Part,
+        (condition, truth): Literal,
         counted: Option<NodeId>,
         goal: &Goal<'a>,
     ) -> Refutation {
@@ -146,7 +146,7 @@ impl<'a> Prover<'a> {
 }
 
 /// The parts that must all have their truth values. An `and` or an `or` among them is a choice.
-fn conjuncts(part: Part) -> Vec<Part> {
+fn conjuncts(part: Literal) -> Vec<Literal> {
     match part {
         (Condition::Not(inner), truth) => conjuncts((inner, !truth)),
         (Condition::And(all), truth @ true) | (Condition::Or(all), truth @ false) => {

@@ -2,7 +2,7 @@
 
 use super::{Search, Verdict};
 use crate::tools::can_this_happen::lead_up;
-use crate::tools::can_this_happen::question::{Predicate, Question, Subject};
+use crate::tools::can_this_happen::question::{Predicate, Question, QuestionSubject};
 use crate::tools::can_this_happen::topics::Topics;
 use crate::tools::find_bug::reach::Ending;
 use crate::tools::find_bug::reach::bounds::{Stated, assumptions, kinds};
@@ -30,13 +30,13 @@ impl Search {
                 && self.owners.get(*a) == self.owners.get(*b)
         };
         let name = |run: &[usize]| match &self.goals[run[0]].0 {
-            Subject::Entry(first) => {
+            QuestionSubject::Entry(first) => {
                 let entries = lead_up::entries(first.index, first.index + run.len() as u64 - 1);
                 let owned =
                     self.owners.get(run[0]).map(|name| tr!("{name}'s {entries}", name, entries));
                 owned.unwrap_or(entries)
             }
-            Subject::Node(name) | Subject::Value(name) => name.clone(),
+            QuestionSubject::Node(name) | QuestionSubject::Value(name) => name.clone(),
             _ => String::new(),
         };
         let names = and_list(conditions.chunk_by(is_next).map(name));
@@ -62,7 +62,7 @@ impl Search {
         };
 
         let goals = match self.question.as_ref().map(|it| &it.subject) {
-            Some(Subject::WhichEntries) => self.with_verdict(|_| true),
+            Some(QuestionSubject::WhichEntries) => self.with_verdict(|_| true),
             _ => {
                 [self.with_verdict(Verdict::is_yes), self.with_verdict(|it| !it.is_yes())].concat()
             }
@@ -231,7 +231,7 @@ impl Search {
 
 /// Explains what the search takes a question to mean, where the sentence leaves that open.
 pub(super) fn meaning(question: &Question, topics: &Topics, stated: Stated) -> String {
-    if let (Subject::WhichValues, Some(name)) = (&question.subject, &topics.new_value) {
+    if let (QuestionSubject::WhichValues, Some(name)) = (&question.subject, &topics.new_value) {
         return tr!("The value {name} stands for any value that has not been proposed yet.", name);
     }
     let is_led = topics.leaders.iter().any(|it| !question.down.contains(it));
@@ -251,7 +251,7 @@ pub(super) fn meaning(question: &Question, topics: &Topics, stated: Stated) -> S
         (_, Predicate::SafeToApply) => tr!(
             "An entry is safe to apply only if every future leader has it, so the search tries to elect a leader without it."
         ),
-        (Subject::CommittedEntry, _) if topics.protocol.has_slots() => {
+        (QuestionSubject::CommittedEntry, _) if topics.protocol.has_slots() => {
             tr!("A chosen command is lost if another command is chosen for its slot.")
         }
         (_, Predicate::Lost) => {

@@ -1,6 +1,6 @@
 //! The words with which people ask each question, as keys of tokens.
 
-use crate::tools::can_this_happen::question::{Predicate, Question, Subject};
+use crate::tools::can_this_happen::question::{Predicate, Question, QuestionSubject};
 use crate::tools::can_this_happen::topics::{Entry, Topics};
 
 /// One way to ask a question.
@@ -36,19 +36,21 @@ pub fn of(question: &Question, topics: &Topics) -> Vec<Pattern> {
 }
 
 /// The keys of which one has to name a subject, and the keys that can describe it.
-fn subject(subject: &Subject, topics: &Topics) -> (Vec<String>, Vec<String>) {
+fn subject(subject: &QuestionSubject, topics: &Topics) -> (Vec<String>, Vec<String>) {
     let (named, described): (Vec<String>, &[&str]) = match subject {
-        Subject::Who => (vec!["who".into()], &["node"]),
-        Subject::Node(name) => (vec![format!("node:{name}")], &["node"]),
-        Subject::WhichEntries => (vec!["who".into()], &["entry", "write"]),
-        Subject::Entry(entry) => return of_entry(entry, topics),
-        Subject::WhichValues => (vec!["who".into(), "another".into()], &["value"]),
-        Subject::Value(value) if topics.new_value.as_ref() == Some(value) => {
+        QuestionSubject::Who => (vec!["who".into()], &["node"]),
+        QuestionSubject::Node(name) => (vec![format!("node:{name}")], &["node"]),
+        QuestionSubject::WhichEntries => (vec!["who".into()], &["entry", "write"]),
+        QuestionSubject::Entry(entry) => return of_entry(entry, topics),
+        QuestionSubject::WhichValues => (vec!["who".into(), "another".into()], &["value"]),
+        QuestionSubject::Value(value) if topics.new_value.as_ref() == Some(value) => {
             (vec![format!("value:{value}"), "new".into()], &["value"])
         }
-        Subject::Value(value) => (vec![format!("value:{value}")], &["value"]),
-        Subject::Invariant(Some(name)) => (vec![format!("invariant:{name}")], &["invariant"]),
-        Subject::Invariant(None) => (vec!["invariant".into()], &["any"]),
+        QuestionSubject::Value(value) => (vec![format!("value:{value}")], &["value"]),
+        QuestionSubject::Invariant(Some(name)) => {
+            (vec![format!("invariant:{name}")], &["invariant"])
+        }
+        QuestionSubject::Invariant(None) => (vec!["invariant".into()], &["any"]),
         _ => (Vec::new(), &[]),
     };
     (named, described.iter().map(|it| it.to_string()).collect())
@@ -72,7 +74,9 @@ fn texts(Question { subject, predicate, .. }: &Question, topics: &Topics) -> Vec
     let texts: &[&str] = match (subject, predicate) {
         // The list finds these by the words of their sentences.
         (_, Predicate::Declared(_) | Predicate::AcceptTwo) => &[],
-        (Subject::AnyNode, _) => &["elected|win leader|any|node / new next election get ever"],
+        (QuestionSubject::AnyNode, _) => {
+            &["elected|win leader|any|node / new next election get ever"]
+        }
         (_, Predicate::WinNext) => &[
             "LEADS / next election new get chosen",
             "LEADS next / ever election new get chosen",
@@ -93,22 +97,22 @@ fn texts(Question { subject, predicate, .. }: &Question, topics: &Topics) -> Vec
         (_, Predicate::ApplyDifferent) => {
             &["apply different / two node entry value sameindex ever", "~ committed different"]
         }
-        (Subject::CommittedEntry, _) => &[
+        (QuestionSubject::CommittedEntry, _) => &[
             "committed|chosen lost|overwritten|change / entry write value new leader any get ever",
             "~ lost|overwritten write",
         ],
-        (Subject::NewEntry, _) => {
+        (QuestionSubject::NewEntry, _) => {
             &["committed new|write / entry any get ever", "progress / any ever"]
         }
         (_, Predicate::SafeToApply) => &["safe|apply / committed fact", "~ committed"],
-        (Subject::WhichEntries, _) => &["lost|overwritten / get ever"],
-        (Subject::Entry(_), Predicate::Overwritten) if topics.protocol.has_slots() => {
+        (QuestionSubject::WhichEntries, _) => &["lost|overwritten / get ever"],
+        (QuestionSubject::Entry(_), Predicate::Overwritten) if topics.protocol.has_slots() => {
             &["overwritten|lost|change / get ever", "~ safe|fact|sure safe|chosen|committed"]
         }
         (_, Predicate::Overwritten) => &["overwritten|change / get ever"],
         (_, Predicate::Lost) => &["lost / get ever", "~ safe|apply|kept", "~ fact|sure committed"],
         (_, Predicate::Committed) => &["committed|chosen / get ever"],
-        (Subject::TwoValues, _) => &[
+        (QuestionSubject::TwoValues, _) => &[
             "two chosen|committed value / different once sameindex entry get ever",
             "chosen value change|overwritten / get ever",
             "~ brain",

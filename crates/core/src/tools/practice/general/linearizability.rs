@@ -5,7 +5,7 @@ use super::history::{Call, Schedule, draft, order};
 use crate::session::random::Random;
 use crate::session::resolving::facts::{LINEARIZE_BUDGET, is_linearizable};
 use crate::tools::practice::problem::{
-    Figure, Operation, Part, Problem, Reason, yes_if, yes_or_no,
+    Figure, Operation, Problem, Reason, Subquestion, yes_if, yes_or_no,
 };
 use quorarium_engine::translation::{in_english, msg, tr};
 
@@ -89,7 +89,7 @@ fn cases(calls: &[Call], open: usize, valid: usize, is_subtle: bool) -> Option<V
         .collect()
 }
 
-fn part(case: &Case, open: usize) -> Result<Part, String> {
+fn part(case: &Case, open: usize) -> Result<Subquestion, String> {
     let mut play = case.schedule.play(&case.calls)?;
     let holds = is_linearizable(play.session().linearizable(LINEARIZE_BUDGET))?;
     let read = case.calls[open];
@@ -107,7 +107,7 @@ fn part(case: &Case, open: usize) -> Result<Part, String> {
     let outcome = if holds { "linearizable" } else { "not linearizable" };
     play.note(&format!("The history is {outcome}. {}", in_english(explain)?.1));
     let (verdict, explanation) = explain()?;
-    Ok(Part {
+    Ok(Subquestion {
         label: tr!("If {letter} returns {value}", letter = read.letter, value = read.value),
         row: None,
         choices: yes_or_no(),

@@ -2,7 +2,7 @@
 
 use crate::session::random::Random;
 use crate::tools::practice::play::Play;
-use crate::tools::practice::problem::{Figure, Node, Part, Problem, Reason, Side};
+use crate::tools::practice::problem::{Figure, Node, Problem, Reason, Side, Subquestion};
 use quorarium_engine::protocol::value::Value;
 use quorarium_engine::translation::{msg, tr};
 use quorarium_engine::wording::and_list;
@@ -296,7 +296,7 @@ fn try_side(play: &mut Play, cluster: &Cluster, side: usize) -> Result<bool, Str
     Ok(commits)
 }
 
-fn part(label: &str, cluster: &Cluster) -> Result<Part, String> {
+fn part(label: &str, cluster: &Cluster) -> Result<Subquestion, String> {
     let mut play = start(cluster)?;
     let mut winner = None;
     // The strongest side goes last, so that the scenario ends with the step that decides the answer.
@@ -312,7 +312,7 @@ fn part(label: &str, cluster: &Cluster) -> Result<Part, String> {
     }
 
     let (count, voters) = (cluster.strongest(), cluster.voters());
-    Ok(Part {
+    Ok(Subquestion {
         label: label.into(),
         row: None,
         choices: (0..cluster.sides).map(side_name).chain([tr!("No side").to_string()]).collect(),

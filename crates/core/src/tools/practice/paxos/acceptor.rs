@@ -4,7 +4,7 @@
 use super::run::{Number, Proposal, VALUES, numbers, prepare, setup};
 use crate::session::random::Random;
 use crate::tools::practice::play::Play;
-use crate::tools::practice::problem::{Figure, Part, Problem, Reason};
+use crate::tools::practice::problem::{Figure, Problem, Reason, Subquestion};
 use quorarium_engine::sim::network::Body;
 use quorarium_engine::sim::world::queries::fields;
 use quorarium_engine::translation::{in_english, msg, tr};
@@ -135,7 +135,7 @@ fn draft(random: &mut Random, late: usize) -> Option<Schedule> {
     fits.then(|| Schedule { proposals, earlier: all[..first].to_vec(), asked: asked.to_vec() })
 }
 
-fn part(schedule: &Schedule, row: usize) -> Result<Part, String> {
+fn part(schedule: &Schedule, row: usize) -> Result<Subquestion, String> {
     let mut play = schedule.start(row + 1)?;
     // A Promise can be mistaken to report any proposal that the student has seen so far.
     let initial = schedule.proposal(&play.value("A1", "accepted"));
@@ -171,7 +171,7 @@ fn part(schedule: &Schedule, row: usize) -> Result<Part, String> {
         (true, _) if request.proposal.n == promised => (msg!("Phase 2b"), "paxos.accept-promised"),
         (true, _) => (msg!("Phase 2b"), "paxos.accept"),
     };
-    Ok(Part {
+    Ok(Subquestion {
         label: request.to_string(),
         row: Some(row),
         answer: choices.iter().position(|it| *it == verdict).ok_or("the reply is not a choice")?,

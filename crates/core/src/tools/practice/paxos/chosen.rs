@@ -6,7 +6,7 @@ use super::run::{
 };
 use crate::session::random::Random;
 use crate::tools::practice::play::Play;
-use crate::tools::practice::problem::{Figure, Part, Problem, Reason};
+use crate::tools::practice::problem::{Figure, Problem, Reason, Subquestion};
 use quorarium_engine::translation::{in_english, msg, tr};
 use quorarium_engine::wording::and_list;
 
@@ -135,7 +135,7 @@ fn best_majority(
     Ok(sets.swap_remove(0))
 }
 
-fn part(random: &mut Random, whole: &Past, (count, value): Case) -> Result<Part, String> {
+fn part(random: &mut Random, whole: &Past, (count, value): Case) -> Result<Subquestion, String> {
     let past = &whole.prefix(count);
     let mut play = past.replay(&format!("Is {value} chosen?"))?;
     let n = Number { round: past.last_round() + 1, proposer: NEWCOMER };
@@ -189,7 +189,7 @@ fn part(random: &mut Random, whole: &Past, (count, value): Case) -> Result<Part,
         ),
     };
     let choices = [tr!("Yes"), tr!("No, but it still could be"), tr!("No, and it never can be")];
-    Ok(Part {
+    Ok(Subquestion {
         label: tr!(
             "Value {value}, just after proposal {n}",
             value,

@@ -6,7 +6,7 @@ use super::run::{
 };
 use crate::session::random::Random;
 use crate::tools::practice::play::Play;
-use crate::tools::practice::problem::{Figure, Part, Problem, Reason};
+use crate::tools::practice::problem::{Figure, Problem, Reason, Subquestion};
 use quorarium_engine::translation::{in_english, msg, tr};
 use quorarium_engine::wording::and_list;
 
@@ -46,7 +46,7 @@ pub(super) fn generate(random: &mut Random) -> Result<Problem, String> {
     });
     // The first case is the most instructive one. The others are random, with as many different answers as possible.
     random.shuffle(&mut sets[1..]);
-    let (mut parts, mut repeats) = (Vec::<Part>::new(), Vec::new());
+    let (mut parts, mut repeats) = (Vec::<Subquestion>::new(), Vec::new());
     let mut has_blocked = false;
     for set in &sets {
         if is_blocked(set) && std::mem::replace(&mut has_blocked, true) {
@@ -123,7 +123,7 @@ fn outnumbers_highest(past: &Past, set: &[usize]) -> bool {
     reports.iter().max().is_some_and(|highest| reports.iter().any(|it| count(it) > count(highest)))
 }
 
-fn part(state: &State, set: &[usize]) -> Result<Part, String> {
+fn part(state: &State, set: &[usize]) -> Result<Subquestion, String> {
     let State { past, before, n, own, .. } = state;
     let proposer = n.owner();
     let mut play = past.resume(&format!("What must {proposer} propose?"), before)?;
@@ -171,7 +171,7 @@ fn part(state: &State, set: &[usize]) -> Result<Part, String> {
     let is_shown =
         |value: &&str| value == own || past.reports(&all).iter().any(|it| it.value == *value);
     let values: Vec<&str> = VALUES.into_iter().filter(is_shown).collect();
-    Ok(Part {
+    Ok(Subquestion {
         label: tr!("The Prepare reaches only {acceptors}", acceptors = names(set)),
         row: None,
         answer: values.iter().position(|it| Some(*it) == value.as_deref()).unwrap_or(values.len()),

@@ -6,7 +6,7 @@ mod draft;
 use super::logs::{Log, number, row, shared, terms, written};
 use crate::session::random::Random;
 use crate::tools::practice::play::Play;
-use crate::tools::practice::problem::{Figure, Message, Part, Problem, Reason};
+use crate::tools::practice::problem::{Figure, Message, Problem, Reason, Subquestion};
 use quorarium_engine::protocol::value::Value;
 use quorarium_engine::translation::{in_english, msg, tr};
 
@@ -101,7 +101,7 @@ pub(super) fn generate(random: &mut Random) -> Result<Problem, String> {
 
     let part = |label: &str, (choices, answer): (Vec<String>, usize), explain: Explain| {
         let (explanation, name, rule) = explain(&step);
-        Ok::<_, String>(Part {
+        Ok::<_, String>(Subquestion {
             label: label.into(),
             row: None,
             verdict: choices[answer].clone(),

@@ -4,7 +4,7 @@ use super::history::History;
 use super::logs::{Log, drop_all, holders, name, names, number, row, setup, shared, terms};
 use crate::session::random::Random;
 use crate::tools::practice::play::Play;
-use crate::tools::practice::problem::{Figure, Part, Problem, Reason, yes_if, yes_or_no};
+use crate::tools::practice::problem::{Figure, Problem, Reason, Subquestion, yes_if, yes_or_no};
 use quorarium_engine::protocol::value::Value;
 use quorarium_engine::translation::{in_english, msg, tr};
 
@@ -32,7 +32,7 @@ pub(super) fn generate(random: &mut Random) -> Result<Problem, String> {
     let matches = (1..SERVERS).map(|follower| (follower, shared(&logs[follower], &logs[0])));
     replicate(&mut play, &matches.filter(|(_, index)| *index > known).collect::<Vec<_>>())?;
     let now = Outcome::of(&play, term, known);
-    let first = Part {
+    let first = Subquestion {
         label: tr!("What is S1's commitIndex now?").into(),
         choices: (known..known + CHOICES).map(|index| index.to_string()).collect(),
         answer: now.after - known,
@@ -45,7 +45,7 @@ pub(super) fn generate(random: &mut Random) -> Result<Problem, String> {
 
     replicate(&mut play, &[(follower, index)])?;
     let then = Outcome::of(&play, term, now.after);
-    let second = Part {
+    let second = Subquestion {
         label: tr!(
             "Next, S1 replicates its log up to index {index} to {follower}, which acknowledges it. Does commitIndex advance?",
             index,
@@ -176,12 +176,12 @@ impl Outcome {
     }
 
     /// A part with the explanation and the scenario, but without its question.
-    fn part(&self, play: &mut Play) -> Result<Part, String> {
+    fn part(&self, play: &mut Play) -> Result<Subquestion, String> {
         play.about(&format!("entry {} for S1", majority_index(&self.logs)));
 
         let is_too_old = majority_index(&self.logs) > self.after;
         let rule = if is_too_old { "raft.commit-current-term" } else { "raft.commit-majority" };
-        Ok(Part {
+        Ok(Subquestion {
             label: String::new(),
             row: None,
             choices: Vec::new(),

@@ -4,7 +4,7 @@ use super::history::History;
 use super::logs::{Log, end, name, names, row, setup};
 use crate::session::random::Random;
 use crate::tools::practice::play::Play;
-use crate::tools::practice::problem::{Figure, Part, Problem, Reason, yes_if, yes_or_no};
+use crate::tools::practice::problem::{Figure, Problem, Reason, Subquestion, yes_if, yes_or_no};
 use quorarium_engine::translation::{msg, tr};
 use quorarium_engine::wording::and_list;
 
@@ -71,7 +71,7 @@ fn draft(random: &mut Random) -> Result<Cluster, String> {
     })
 }
 
-fn part(cluster: &Cluster, server: usize) -> Result<Part, String> {
+fn part(cluster: &Cluster, server: usize) -> Result<Subquestion, String> {
     let me = name(server);
     let mut play =
         Play::start(&setup(&format!("Could {me} be elected?"), &cluster.logs, cluster.term))?;
@@ -106,7 +106,7 @@ fn part(cluster: &Cluster, server: usize) -> Result<Part, String> {
     play.about(&format!("votes for {me}"));
 
     let rule = play.rule(if wins { "raft.grant-vote" } else { "raft.refuse-log" })?;
-    Ok(Part {
+    Ok(Subquestion {
         row: Some(server),
         choices: yes_or_no(),
         answer: yes_if(wins),

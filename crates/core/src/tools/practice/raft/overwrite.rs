@@ -5,7 +5,7 @@ use super::history::History;
 use super::logs::{Log, end, has, holders, name, names, row, setup, terms};
 use crate::session::random::Random;
 use crate::tools::practice::play::Play;
-use crate::tools::practice::problem::{Figure, Part, Problem, Reason, yes_if, yes_or_no};
+use crate::tools::practice::problem::{Figure, Problem, Reason, Subquestion, yes_if, yes_or_no};
 use quorarium_engine::translation::{msg, tr};
 
 const SERVERS: usize = 5;
@@ -102,7 +102,7 @@ fn anchor(logs: &[Log], (index, term): Entry) -> Option<Entry> {
     later.filter(is_anchor).min()
 }
 
-fn part(logs: &[Log], term: u64, entry: Entry) -> Result<Part, String> {
+fn part(logs: &[Log], term: u64, entry: Entry) -> Result<Subquestion, String> {
     let mut rivals: Vec<usize> =
         (0..SERVERS).filter(|it| !has(&logs[*it], entry.0, entry.1)).collect();
     let mut attempts = Vec::new();
@@ -119,7 +119,12 @@ fn part(logs: &[Log], term: u64, entry: Entry) -> Result<Part, String> {
 }
 
 /// Lets a server that lacks the entry run for election and, if it wins, replicate a new entry.
-fn attempt(logs: &[Log], current: u64, (index, term): Entry, rival: usize) -> Result<Part, String> {
+fn attempt(
+    logs: &[Log],
+    current: u64,
+    (index, term): Entry,
+    rival: usize,
+) -> Result<Subquestion, String> {
     let (me, on) = (name(rival), holders(logs, index, term));
     let title = format!("Could the term {term} entry at index {index} be overwritten?");
     let mut play = Play::start(&setup(&title, logs, current))?;
@@ -163,7 +168,7 @@ fn attempt(logs: &[Log], current: u64, (index, term): Entry, rival: usize) -> Re
             Reason::rule(msg!("Election restriction"), play.rule("raft.refuse-log")?),
         ),
     };
-    Ok(Part {
+    Ok(Subquestion {
         label: tr!("Index {index}, term {term}", index, term),
         row: None,
         choices: yes_or_no(),

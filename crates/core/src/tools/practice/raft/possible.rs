@@ -6,7 +6,7 @@ mod runs;
 use super::logs::{HOLE, Log, end, opening, row, shared, written};
 use crate::session::random::Random;
 use crate::tools::practice::play::Play;
-use crate::tools::practice::problem::{Figure, Part, Problem, yes_if, yes_or_no};
+use crate::tools::practice::problem::{Figure, Problem, Subquestion, yes_if, yes_or_no};
 use quorarium_engine::translation::tr;
 use quorarium_engine::wording::and_list;
 use std::iter::repeat_n;
@@ -129,7 +129,7 @@ fn setup(title: &str, leader: &Leader, follower: &[u64]) -> String {
     )
 }
 
-fn part(leader: &Leader, log: &[u64], label: &str, row: usize) -> Result<Part, String> {
+fn part(leader: &Leader, log: &[u64], label: &str, row: usize) -> Result<Subquestion, String> {
     let title = format!("Could F have the log {}?", written(log));
     let given = Play::start(&setup(&title, leader, log));
     let (answer, (verdict, explanation), (reason, show)) = match (given, flaw(leader, log)) {
@@ -142,7 +142,16 @@ fn part(leader: &Leader, log: &[u64], label: &str, row: usize) -> Result<Part, S
         }
     };
     let (label, row, choices) = (label.into(), Some(row), yes_or_no());
-    Ok(Part { label, row, choices, answer: yes_if(answer), verdict, explanation, reason, show })
+    Ok(Subquestion {
+        label,
+        row,
+        choices,
+        answer: yes_if(answer),
+        verdict,
+        explanation,
+        reason,
+        show,
+    })
 }
 
 fn explain_history(leader: &Leader, log: &[u64]) -> (String, String) {

@@ -4,7 +4,7 @@
 use super::run::{COORDINATOR, PARTICIPANTS, disks, interrupted, is, those_with};
 use crate::session::random::Random;
 use crate::tools::practice::play::Play;
-use crate::tools::practice::problem::{Figure, Part, Problem, Reason};
+use crate::tools::practice::problem::{Figure, Problem, Reason, Subquestion};
 use quorarium_engine::translation::{in_english, msg, tr};
 use quorarium_engine::wording::and_list;
 
@@ -12,7 +12,7 @@ use quorarium_engine::wording::and_list;
 const IDLE_TIMEOUT: &str = "set idle-timeout 600ms\n";
 
 /// The records of a run, and the part that is about them.
-type Case = (Vec<Vec<String>>, Part);
+type Case = (Vec<Vec<String>>, Subquestion);
 
 /// Draws a run, and returns its case if the part has the wanted answer.
 type Draft = fn(&mut Random, usize) -> Result<Option<Case>, String>;
@@ -31,7 +31,7 @@ pub(super) fn generate(random: &mut Random) -> Result<Problem, String> {
             false => records.join(", "),
         };
         let run = tr!("Run {number}", number);
-        parts.push(Part { label: format!("{run}: {}", part.label), ..part });
+        parts.push(Subquestion { label: format!("{run}: {}", part.label), ..part });
         rows.push([run].into_iter().chain(disks.iter().map(cell)).collect());
     }
     let columns = ["", COORDINATOR].into_iter().chain(PARTICIPANTS).map(String::from).collect();
@@ -56,9 +56,9 @@ struct Question {
 }
 
 impl Question {
-    fn explained(self, play: &Play, explain: impl Fn() -> String) -> Result<Part, String> {
+    fn explained(self, play: &Play, explain: impl Fn() -> String) -> Result<Subquestion, String> {
         let rule = play.rule(&format!("two-phase-commit.{}", self.rule.1))?;
-        Ok(Part {
+        Ok(Subquestion {
             label: self.label,
             row: None,
             verdict: self.choices[self.answer].clone(),
@@ -222,7 +222,7 @@ fn blocking(random: &mut Random, wanted: usize) -> Result<Option<Case>, String> 
         true => tr!("No participant is blocked").into(),
         false => format!("{wanted}: {}", and_list(&blocked)),
     };
-    Ok(Some((disks, Part { verdict, ..question.explained(&play, explain)? })))
+    Ok(Some((disks, Subquestion { verdict, ..question.explained(&play, explain)? })))
 }
 
 /// The coordinator stays down, perhaps with a participant, and a prepared participant asks the others.

@@ -1,8 +1,8 @@
 //! A worksheet as a single HTML file for printing. It needs no script, font or color.
 
-use super::{Document, Exercise, STYLE, Sheet, citation, described, pages, spans};
+use super::{Document, Exercise, STYLE, StudentSheet, citation, described, pages, spans};
 use crate::text::escaped;
-use crate::tools::practice::problem::{Figure, LogRow, Operation, Part, Problem, Side};
+use crate::tools::practice::problem::{Figure, LogRow, Operation, Problem, Side, Subquestion};
 
 /// An element with text in it. `tag` may include attributes.
 fn element(tag: &str, text: &str) -> String {
@@ -19,7 +19,7 @@ pub(super) fn page(title: &str, body: &str) -> String {
 }
 
 /// A document with its title on every page. Unless it is the last, it has an even number of pages.
-pub(super) fn document(sheet: &Sheet, document: Document, is_last: bool) -> String {
+pub(super) fn document(sheet: &StudentSheet, document: Document, is_last: bool) -> String {
     let title = sheet.title(document);
     let pages = pages::divide(&sheet.problems, document);
     let running_head = |place: &str| element("p class=\"running\"", &format!("{title} · {place}"));
@@ -66,7 +66,7 @@ fn questions(problem: &Problem) -> String {
     }
     let prompt =
         if problem.prompt.is_empty() { String::new() } else { element("b", &problem.prompt) };
-    let part = |part: &Part| {
+    let part = |part: &Subquestion| {
         let choices: Vec<String> =
             part.choices.iter().map(|it| element("span class=\"choice\"", it)).collect();
         format!("<dt>{}</dt><dd>{}</dd>\n", escaped(&part.label), choices.join(" "))
@@ -83,7 +83,7 @@ fn questions(problem: &Problem) -> String {
 fn key(exercise: &Exercise) -> String {
     let Exercise { problem, link, .. } = exercise;
     let colon = if problem.prompt.is_empty() { "" } else { ":" };
-    let answer = |part: &Part| {
+    let answer = |part: &Subquestion| {
         format!(
             "<li>{}{colon} {} {} {}</li>\n",
             escaped(&part.label),

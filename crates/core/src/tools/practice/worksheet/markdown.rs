@@ -1,11 +1,11 @@
 //! A worksheet as Markdown. Figures are drawn in code blocks and lines are wrapped, so that it needs no renderer.
 
-use super::{Document, Exercise, Sheet, citation, described, spans};
+use super::{Document, Exercise, StudentSheet, citation, described, spans};
 use crate::tools::practice::problem::{Figure, LogRow, Operation, Problem};
 
 const WIDTH: usize = 80;
 
-pub(super) fn document(sheet: &Sheet, document: Document) -> String {
+pub(super) fn document(sheet: &StudentSheet, document: Document) -> String {
     let mut text =
         format!("# {}\n\n{}\n", escaped(&sheet.title(document)), sheet.subtitle(document));
     for (exercise, number) in sheet.problems.iter().zip(1..) {

@@ -4,7 +4,7 @@
 //! Heights are in tenths of a line of `print.css`. They are estimates that hold for a font as wide as Verdana.
 
 use super::{Document, Exercise, citation, described, html};
-use crate::tools::practice::problem::{Figure, Part, Problem, Side};
+use crate::tools::practice::problem::{Figure, Problem, Side, Subquestion};
 
 /// The height of a Letter page below a title of two lines, less 3% for the error of the estimates. A4 is taller.
 const FIRST_PAGE: usize = 455;
@@ -69,7 +69,7 @@ fn height(Exercise { problem, link, .. }: &Exercise, document: Document) -> usiz
 
     // The allowance covers an item's indent and its punctuation, or the words before the link.
     let allowance = 16;
-    let answer = |part: &Part| {
+    let answer = |part: &Subquestion| {
         let texts = [&part.label, &part.verdict, &part.explanation, &citation(part)];
         paragraph(texts.iter().map(|text| text.len()).sum::<usize>() + allowance)
     };
@@ -108,7 +108,7 @@ fn figure(figure: &Figure) -> usize {
 }
 
 /// A label and the choices after it. A choice that does not fit moves to the next line as a whole.
-fn part(part: &Part, is_bold: bool) -> usize {
+fn part(part: &Subquestion, is_bold: bool) -> usize {
     let label = if is_bold { bold(&part.label) } else { part.label.len() };
     let (mut lines, mut used) = (1 + label / COLUMNS, label % COLUMNS);
 

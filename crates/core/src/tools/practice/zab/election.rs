@@ -3,7 +3,7 @@
 use super::ensemble::{Disk, QUORUM, SERVERS, for_each, name, names, others, run_epochs, setup};
 use crate::session::random::Random;
 use crate::tools::practice::play::Play;
-use crate::tools::practice::problem::{Figure, Part, Problem, Reason};
+use crate::tools::practice::problem::{Figure, Problem, Reason, Subquestion};
 use quorarium_engine::translation::{in_english, msg, tr};
 
 const PARTS: usize = 3;
@@ -61,7 +61,7 @@ fn front_runners(disks: &[Disk], running: &[usize]) -> (Vec<usize>, Vec<usize>) 
     (by_epoch, by_zxid)
 }
 
-fn part(disks: &[Disk], running: &[usize]) -> Result<Part, String> {
+fn part(disks: &[Disk], running: &[usize]) -> Result<Subquestion, String> {
     let mut play = Play::start(&setup("Who wins the election?", "", disks))?;
     for_each(&mut play, "crash", &others(running))?;
     let servers = names(running);
@@ -102,7 +102,7 @@ fn part(disks: &[Disk], running: &[usize]) -> Result<Part, String> {
         Some(winner) if by_zxid.len() == 1 => tr!("{winner}, by its zxid", winner),
         Some(winner) => tr!("{winner}, by its server ID", winner),
     };
-    Ok(Part {
+    Ok(Subquestion {
         label: tr!("{servers} restart", servers),
         row: None,
         choices: (0..SERVERS).map(name).chain([tr!("No leader").to_string()]).collect(),

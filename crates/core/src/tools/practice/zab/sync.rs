@@ -5,7 +5,7 @@ use super::ensemble::{
 };
 use crate::session::random::Random;
 use crate::tools::practice::play::Play;
-use crate::tools::practice::problem::{Figure, Part, Problem, Reason};
+use crate::tools::practice::problem::{Figure, Problem, Reason, Subquestion};
 use quorarium_engine::translation::{in_english, msg, tr};
 use quorarium_engine::wording::and_list;
 
@@ -96,7 +96,7 @@ fn draft(random: &mut Random, epochs: usize, needs_tail: bool) -> Result<Option<
     }))
 }
 
-fn part(ensemble: &Ensemble, follower: usize) -> Result<Part, String> {
+fn part(ensemble: &Ensemble, follower: usize) -> Result<Subquestion, String> {
     let me = name(follower);
     let (mut play, leader) = ensemble.start(&format!("How is {me} synchronized?"))?;
     let (theirs, own) = (&ensemble.disks[follower], &ensemble.disks[leader]);
@@ -131,7 +131,7 @@ fn part(ensemble: &Ensemble, follower: usize) -> Result<Part, String> {
     play.about(&format!("message {leader}->{me} {method}"));
 
     let (verdict, explanation) = explain();
-    Ok(Part {
+    Ok(Subquestion {
         row: Some(follower + 1),
         choices: METHODS.map(|(kind, _)| kind.to_string()).into(),
         answer,

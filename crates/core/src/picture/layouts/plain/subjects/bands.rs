@@ -7,7 +7,7 @@ use super::{Layers, is_upright, replace_logs, signs};
 use crate::picture::parts::layout::{Bounds, count};
 use crate::picture::parts::links;
 use crate::picture::{Anchor, Point, Shape};
-use crate::scenario::picture_parts::Part;
+use crate::scenario::picture_parts::PicturePart;
 use crate::scene::{MessageEnd, MessageScene, Scene};
 use crate::session::Session;
 use quorarium_engine::protocol::cluster::NodeSet;
@@ -164,13 +164,19 @@ fn lacks_quorum(scene: &Scene) -> bool {
         [] => scene.has_quorum(QuorumKind::Commit, running, &scene.voters_known_to(running)),
         sides => sides.iter().any(|side| side.has_quorum != Some(false)),
     };
-    !has_quorum && scene.shows(Part::Answers)
+    !has_quorum && scene.shows(PicturePart::Answers)
 }
 
 /// Prepares a scene for bands, whose servers are too small for timers and numbers, and whose shelves show the consequences.
 pub(super) fn prepare(scene: &mut Scene, session: &Session) {
-    scene.extras.settings.parts.set(Part::Consequences, false);
-    for part in [Part::Timers, Part::Terms, Part::TermColors, Part::Count, Part::Card] {
+    scene.extras.settings.parts.set(PicturePart::Consequences, false);
+    for part in [
+        PicturePart::Timers,
+        PicturePart::Terms,
+        PicturePart::TermColors,
+        PicturePart::Count,
+        PicturePart::Card,
+    ] {
         scene.extras.settings.parts.set(part, false);
         scene.extras.settings.reserved.parts.set(part, false);
     }

@@ -7,13 +7,13 @@ use super::super::plan::{GAP, Plan};
 use super::super::route::Route;
 use super::super::words::{hue, reworded};
 use super::super::{clients, network, roles};
-use super::{Layers, Subject, chips, is_upright, replace_logs};
+use super::{Layers, SubjectPainter, chips, is_upright, replace_logs};
 use crate::picture::marks::quorum;
 use crate::picture::parts::layout::{Bounds, along, count};
 use crate::picture::parts::node;
 use crate::picture::parts::sign::{self, Sign};
 use crate::picture::{Anchor, Form, Point, Shape};
-use crate::scenario::picture_parts::Part;
+use crate::scenario::picture_parts::PicturePart;
 use crate::scene::configurations::Outline;
 use crate::scene::{MessageEnd, MessageScene, Scene};
 use crate::session::Session;
@@ -25,8 +25,8 @@ use quorarium_engine::translation::tr;
 use quorarium_engine::wording::and_list;
 use rows::Rows;
 
-pub(super) static CONFIGURATIONS: Subject = Subject {
-    part: Part::Configurations,
+pub(super) static CONFIGURATIONS: SubjectPainter = SubjectPainter {
+    part: PicturePart::Configurations,
     prepare,
     arrange: rows::arrange,
     route,
@@ -36,9 +36,9 @@ pub(super) static CONFIGURATIONS: Subject = Subject {
 
 /// The outlines have the counts, so the picture needs no tally. An open question may be about those counts.
 fn prepare(scene: &mut Scene, session: &Session) {
-    scene.extras.settings.parts.set(Part::Count, false);
-    scene.extras.settings.reserved.parts.set(Part::Count, false);
-    scene.extras.hides_count |= !scene.shows(Part::Answers);
+    scene.extras.settings.parts.set(PicturePart::Count, false);
+    scene.extras.settings.reserved.parts.set(PicturePart::Count, false);
+    scene.extras.hides_count |= !scene.shows(PicturePart::Answers);
     scene.extras.settings.reserved.include_voters(session);
     replace_logs(scene, session);
 }

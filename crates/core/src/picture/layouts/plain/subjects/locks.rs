@@ -13,11 +13,12 @@ use super::bands::{self, Band, Needs};
 use super::chips::{self, Chip, Look, SPACE};
 use super::people::{self, Status, is_resource, node_of};
 use super::{
-    Layers, Subject, across, area, copies, event_mark, is_event, is_upright, signs, take_area,
+    Layers, SubjectPainter, across, area, copies, event_mark, is_event, is_upright, signs,
+    take_area,
 };
 use crate::picture::parts::layout::{Bounds, count};
 use crate::picture::{Anchor, Point, Shape};
-use crate::scenario::picture_parts::Part;
+use crate::scenario::picture_parts::PicturePart;
 use crate::scene::plain_contents::Caller;
 use crate::scene::{MessageEnd, MessageScene};
 use crate::services::recipe::Lock;
@@ -26,8 +27,14 @@ use quorarium_engine::protocol::sort::sort_by_number;
 use quorarium_engine::protocol::time::Micros;
 use quorarium_engine::translation::{lookup, tr};
 
-pub(super) static LOCKS: Subject =
-    Subject { part: Part::Locks, prepare: bands::prepare, arrange, route, mark: event_mark, draw };
+pub(super) static LOCKS: SubjectPainter = SubjectPainter {
+    part: PicturePart::Locks,
+    prepare: bands::prepare,
+    arrange,
+    route,
+    mark: event_mark,
+    draw,
+};
 
 /// Where a client's line has its scissors and its session's ring, in thousandths from the client.
 const SCISSORS_AT: i32 = 200;

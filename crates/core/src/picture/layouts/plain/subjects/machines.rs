@@ -6,11 +6,11 @@ use super::super::plan::{ClientPlace, GAP, Plan};
 use super::bands::{self, Band, Needs};
 use super::chips::{self, Chip, Look, SPACE};
 use super::people::node_of;
-use super::{Layers, Subject, area, connect, etcd_view, is_upright, take_area, terminal};
+use super::{Layers, SubjectPainter, area, connect, etcd_view, is_upright, take_area, terminal};
 use crate::picture::parts::layout::{Bounds, count};
 use crate::picture::parts::target::Target;
 use crate::picture::{Anchor, Form, Length, Point, Shape};
-use crate::scenario::picture_parts::Part;
+use crate::scenario::picture_parts::PicturePart;
 use crate::scene::decided::cell_at;
 use crate::scene::{NodeScene, Scene};
 use crate::services::etcd::kubernetes::object::{Kind, Object, ObjectWrite};
@@ -22,8 +22,8 @@ use quorarium_engine::protocol::service::Program;
 use quorarium_engine::protocol::time::Micros;
 use quorarium_engine::translation::tr;
 
-pub(super) static MACHINES: Subject = Subject {
-    part: Part::Machines,
+pub(super) static MACHINES: SubjectPainter = SubjectPainter {
+    part: PicturePart::Machines,
     prepare,
     arrange,
     route: bands::route,

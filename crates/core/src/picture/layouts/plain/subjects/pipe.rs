@@ -5,11 +5,11 @@
 use super::super::plan::{Arrangement, GAP, Plan};
 use super::chips::{self, SPACE};
 use super::squares::{Block, END, Scale, Track};
-use super::{Layers, Subject, area, bands, is_upright, take_area};
+use super::{Layers, SubjectPainter, area, bands, is_upright, take_area};
 use crate::picture::parts::layout::{Bounds, count};
 use crate::picture::parts::links;
 use crate::picture::{Anchor, Point, Shape};
-use crate::scenario::picture_parts::Part;
+use crate::scenario::picture_parts::PicturePart;
 use crate::scene::Scene;
 use crate::scene::flow::{Batch, Flow, writes};
 use crate::session::Session;
@@ -17,8 +17,14 @@ use quorarium_engine::protocol::time::Micros;
 use quorarium_engine::protocol::value::grouped;
 use quorarium_engine::translation::tr;
 
-pub(super) static PIPE: Subject =
-    Subject { part: Part::Pipe, prepare, arrange, route: |_, _, _| None, mark: |_, _| None, draw };
+pub(super) static PIPE: SubjectPainter = SubjectPainter {
+    part: PicturePart::Pipe,
+    prepare,
+    arrange,
+    route: |_, _, _| None,
+    mark: |_, _| None,
+    draw,
+};
 
 /// The number of squares side by side in a level lane. Batch sizes are usually multiples of it.
 const ABREAST: i32 = 5;
@@ -281,7 +287,7 @@ fn meters(plan: &Plan, Places { meters: area, .. }: &Places) -> Shape {
     };
     let latency = match speed {
         // Only in an open loop is the present latency still something to ask about.
-        _ if rate > 0 && !plan.scene.shows(Part::Answers) => "?".to_string(),
+        _ if rate > 0 && !plan.scene.shows(PicturePart::Answers) => "?".to_string(),
         Some(speed) => speed.latency.in_millis(),
         None => "–".to_string(),
     };

@@ -9,12 +9,13 @@ use super::super::{clients, ring};
 use super::chips::SPACE;
 use super::people::{self, Status, is_resource, node_of};
 use super::{
-    Layers, Subject, area, copies, event_mark, is_event, is_upright, replace_logs, signs, take_area,
+    Layers, SubjectPainter, area, copies, event_mark, is_event, is_upright, replace_logs, signs,
+    take_area,
 };
 use crate::picture::parts::layout::{Bounds, count, outer_radius};
 use crate::picture::parts::node;
 use crate::picture::{Point, Shape};
-use crate::scenario::picture_parts::Part;
+use crate::scenario::picture_parts::PicturePart;
 use crate::scene::MessageEnd;
 use crate::services::copies::Copies;
 use crate::services::recipe::Lock;
@@ -23,8 +24,8 @@ use quorarium_engine::protocol::sort::sort_by_number;
 use quorarium_engine::protocol::time::Micros;
 use quorarium_engine::translation::tr;
 
-pub(super) static TREE: Subject = Subject {
-    part: Part::Tree,
+pub(super) static TREE: SubjectPainter = SubjectPainter {
+    part: PicturePart::Tree,
     prepare: replace_logs,
     arrange,
     route: |_, _, _| None,

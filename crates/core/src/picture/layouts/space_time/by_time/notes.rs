@@ -5,7 +5,7 @@ use crate::picture::layouts::space_time::arrows::outcome;
 use crate::picture::layouts::space_time::labels::Label;
 use crate::picture::layouts::space_time::lanes::Lanes;
 use crate::picture::parts::font::Font;
-use crate::picture::parts::free_space::Room;
+use crate::picture::parts::free_space::FreeSpace;
 use crate::picture::parts::layout::Bounds;
 use crate::picture::parts::node::shortened;
 use crate::picture::{Anchor, Point, Shape};
@@ -16,7 +16,7 @@ const HEIGHT: i32 = 170;
 const CLEAR: i32 = 95;
 
 /// Takes the first free place of this width around a point.
-fn claim(room: &mut Room, Point { x, y }: Point, width: i32) -> Option<Bounds> {
+fn claim(room: &mut FreeSpace, Point { x, y }: Point, width: i32) -> Option<Bounds> {
     let lefts = [x.0 - width / 2, x.0 - width + 40, x.0 - 40];
     let tops = [y.0 - CLEAR - HEIGHT, y.0 + CLEAR];
     let places = tops.map(|top| lefts.map(|left| Bounds::at(Point::new(left, top), width, HEIGHT)));
@@ -31,9 +31,9 @@ pub(super) fn shapes(timed: &Timed) -> Vec<Shape> {
     let diagram = timed.diagram;
     let whole = Bounds { left: Lanes::left(diagram), top: diagram.area.top + 200, ..diagram.area };
     let markers = timed.events().map(|(_, at)| Bounds::around(at, 140, 180));
-    let mut room = Room::new(whole);
+    let mut room = FreeSpace::new(whole);
     room.take(markers);
-    let note = |room: &mut Room, step: u64, at: Point, text: &str| {
+    let note = |room: &mut FreeSpace, step: u64, at: Point, text: &str| {
         let text = shortened(text, 30);
         let place = claim(room, at, Font::STRONG.width(&text))?;
         let class = format!("event-note{}", diagram.fading(step));
