@@ -508,7 +508,7 @@ pub(crate) fn scene_with(
         workload: profile.workload,
         leadership,
         has_log: profile.has_log,
-        message_kinds: *profile.messages,
+        message_kinds: profile.messages,
         words: &profile.words,
         picture: profile.picture,
         quorums: world.cluster().quorums(),

@@ -233,7 +233,7 @@ impl Session {
         }
 
         if scene.shows(PicturePart::Count) {
-            let before = scene::scene(&self.history().world_at(since), false);
+            let before = super::scene(&self.history().world_at(since), false);
             contents.arrows = newly_counted(&before, scene).unwrap_or_default();
             contents.arrows.retain(|link| deliveries.contains(link));
         }

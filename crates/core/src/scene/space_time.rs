@@ -265,7 +265,7 @@ impl Weaver {
             };
             self.known = self.known.max(label.number);
             self.open.push(label.number);
-            let summary = scene::summary(world, &packet.body);
+            let summary = super::summary(world, &packet.body);
             self.weave.messages.push(MessagePath {
                 summary,
                 is_changed: packet.is_changed,
@@ -310,7 +310,7 @@ impl Weaver {
             spoken(id, false, command.clone(), Wording::of_request(command))
         });
         let heard = world.clients().heard_in(event.step).into_iter().map(|(id, reply)| {
-            let summary = scene::heard(reply);
+            let summary = super::heard(reply);
             spoken(id, true, summary.clone(), Wording::of_reply(reply, summary))
         });
         self.spoken.extend(asked.chain(heard));
@@ -382,7 +382,7 @@ impl Weaver {
         let packet = world.in_flight().iter().find(|it| it.number == label.number);
         let path = self.weave.messages.iter_mut().rfind(|it| it.number == label.number);
         if let Some((packet, path)) = packet.zip(path) {
-            (path.summary, path.is_changed) = (scene::summary(world, &packet.body), true);
+            (path.summary, path.is_changed) = (super::summary(world, &packet.body), true);
         }
     }
 
@@ -413,7 +413,7 @@ impl Weaver {
 
 fn flight(label: &MessageLabel, epoch: Epoch, delivery: Delivery) -> MessagePath {
     let MessageLabel { number, kind, from, to, is_reply, sent_in } = *label;
-    let (from, to) = (scene::end(from), scene::end(to));
+    let (from, to) = (super::end(from), super::end(to));
     MessagePath {
         number,
         kind,

@@ -1,5 +1,6 @@
 //! Draws the resource that a lock protects, with each client's last write below that client.
 
+use super::people;
 use super::{Band, Chip, Layers, Look, Needs, Plan, Route, SPACE, column, is_upright};
 use crate::picture::layouts::plain::subjects::{chips, people};
 use crate::picture::parts::layout::Bounds;

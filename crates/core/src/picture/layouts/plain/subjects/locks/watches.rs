@@ -1,5 +1,6 @@
 //! Draws each watch as a dotted line from the watched znode or key to its client, with an eye on it.
 
+use super::people;
 use super::{Layers, Places, Plan, Route, column, has_live_node, is_event, node_of};
 use crate::picture::layouts::plain::subjects::{people, signs};
 use crate::picture::{Point, Shape};
