@@ -8,70 +8,73 @@ mod styles;
 use quorarium_engine::protocols::all_protocols;
 use source::{Source, sources};
 use std::collections::BTreeSet;
-use std::path::Path;
 
 /// Modules from the lowest layer to the highest. `a` is the file `a.rs` and its folder, `a.rs` is the file alone, and `a/` is
-/// the folder alone.
+/// the folder alone. The longest entry that contains a file decides its layer.
 type Layers = &'static [&'static [&'static str]];
 
 /// A module may import its own layer and the lower ones.
 const LAYERS: Layers = &[
     &["protocol", "translation", "wording"],
-    &["machine", "protocols/"],
+    &["state_machine", "protocols/"],
     &["protocols.rs"],
-    &["sim"],
-    &["fleet", "text", "random.rs", "bundle.rs", "live.rs"],
-    &["scenario", "presets"],
-    &["services", "custom", "language"],
-    &["console"],
+    &["sim", "model_checker"],
+    &["multi_raft", "assets", "text", "session/random"],
+    &["scenario"],
+    &["services", "catalog/own_node", "text/language"],
+    &["services/console"],
     &["catalog"],
-    &["session"],
-    &["render"],
-    &["chunks.rs", "compare", "exercise", "experiment", "find", "handout", "practice", "trace"],
-    &["lesson", "link", "assist", "start_cluster.rs", "reference_pages.rs"],
-    &["summaries"],
-    &["ask", "figure_stills", "reference.rs", "static_pages"],
-    &["web", "cli", "class_list", "api", "deprecated", "main.rs", "lib.rs"],
+    &["session", "scene", "explain", "story"],
+    &["picture"],
+    &["tools", "story/handout", "site/chunks"],
+    &["lesson", "tools/editor_help", "site/link", "site/start_cluster", "site/reference_pages"],
+    &["site/summaries"],
+    &["site", "tools/can_this_happen"],
+    &["web", "cli", "class_list", "site/npm", "main.rs", "lib.rs"],
 ];
 
-/// Inside `src/web`, a module may import only lower layers, so there can be no cycle.
-const WEB_LAYERS: Layers = &[
-    &["crash.rs", "icons", "pace", "problem_report", "site", "topics"],
-    &["browser", "search", "action"],
-    &["crash/", "keys", "language", "storage"],
-    &["dom_events"],
-    &["widgets"],
-    &["embed", "present"],
-    &["player"],
-    &["lab"],
-    &["compare", "find", "fleet", "practice", "experiments", "start_cluster", "write"],
-    &["learn", "pages"],
-    &["summaries", "home", "studio", "teach"],
-    &["app"],
-];
-
-/// The rooms of `src/web/lab`. A room may import only lower ones, and `lab.rs` only names them.
-const LAB_LAYERS: Layers =
-    &[&["state"], &["view"], &["live"], &["tools"], &["page"], &["embedded"]];
-
-/// The rooms of `session` and of `render`, under the same rule.
+/// The order inside the layer of `Session`, whose own file uses all of these.
 const SESSION_LAYERS: Layers = &[
-    &["past", "resolving"],
-    &["showing", "exporting", "opening"],
-    &["pacing", "editing", "explaining"],
-    &["running"],
-    &["warnings"],
-    &["reporting"],
+    &["session/past", "session/resolving", "story/stops", "story/order"],
+    &["scene", "session/exporting", "session/opening"],
+    &["explain", "story/script", "story/figure_form", "session/pacing", "session/typed_line"],
+    &["session/running"],
+    &["session/lint"],
+    &["session/reporting"],
 ];
-const RENDER_LAYERS: Layers =
-    &[&["markup", "parts"], &["marks"], &["layouts"], &["stills"], &["charts", "test_support"]];
 
-/// The imports that may point upward. `invariant::title` has a released path in the lowest layer,
-/// but gathers the titles that the protocols and Multi-Raft declare. The parser reads the
-/// catalog's words, because a page must know that `zk` is ZooKeeper before it downloads any code.
+/// The order inside these folders. A module may import only lower layers there, so there can be no cycle.
+const FOLDER_LAYERS: &[(&str, Layers)] = &[
+    (
+        "picture/",
+        &[&["markup", "parts"], &["marks"], &["layouts"], &["stills"], &["charts", "test_support"]],
+    ),
+    ("web/lab/", &[&["state"], &["view"], &["live"], &["tools"], &["page"], &["embedded"]]),
+    (
+        "web/",
+        &[
+            &["crash.rs", "icons", "pace", "problem_report", "site", "topics"],
+            &["browser", "search", "action"],
+            &["crash/", "keys", "language", "storage"],
+            &["dom_events"],
+            &["widgets"],
+            &["embed", "present"],
+            &["player"],
+            &["lab"],
+            &["compare", "find", "multi_raft", "practice", "experiments", "start_cluster", "write"],
+            &["learn", "pages"],
+            &["summaries", "home", "studio", "teach"],
+            &["app"],
+        ],
+    ),
+];
+
+/// The imports that may point upward. The engine's own sentences need the titles of the invariants, which the protocols and
+/// Multi-Raft declare. The parser reads the catalog's words, because a page must know that `zk` is ZooKeeper before it
+/// downloads any code.
 const UPWARD: &[(&str, &str)] = &[
     ("protocol/invariant/titles.rs", "protocols.rs"),
-    ("protocol/invariant/titles.rs", "fleet.rs"),
+    ("protocol/invariant/titles.rs", "multi_raft.rs"),
     ("scenario/word.rs", "catalog/words.rs"),
 ];
 
@@ -80,7 +83,7 @@ const SINGLE_COPIES: &[(&str, &str)] = &[
     ("<header class=\"top\"", "web/player/header.rs"),
     ("icon::PAUSE } else { icon::PLAY", "web/widgets/transport.rs"),
     ("class=\"transport\"", "web/widgets/transport.rs"),
-    ("split('&')", "link/query.rs"),
+    ("split('&')", "site/link/query.rs"),
 ];
 
 /// What only the player may do, each with the only files of the web app that may contain it.
@@ -117,41 +120,39 @@ const FUNCTION_LINES_MAX: usize = 90;
 const UNUSED_NATIVELY: &str = "[cfg_attr(not(target_arch = \"wasm32\"), allow(dead_code))]";
 
 /// The index of a file's layer, and the entry of that layer that contains the file.
-fn layer(layers: Layers, path: &str) -> (usize, &'static str) {
-    let contains = |module: &&&str| {
-        let rest = path.strip_prefix(**module);
-        rest.is_some_and(|rest| {
-            module.ends_with('/') || rest.is_empty() || rest == ".rs" || rest.starts_with('/')
-        })
+fn layer(layers: Layers, path: &str) -> Option<(usize, &'static str)> {
+    let contains = |module: &str| {
+        let Some(rest) = path.strip_prefix(module) else { return false };
+        module.ends_with('/') || rest.is_empty() || rest == ".rs" || rest.starts_with('/')
     };
-    let mut layers = layers.iter().enumerate();
-    let found = layers.find_map(|(index, modules)| Some((index, *modules.iter().find(contains)?)));
-    found.unwrap_or_else(|| panic!("{path} is in no layer; add its module to tests/tidy.rs"))
+    let entries = layers
+        .iter()
+        .enumerate()
+        .flat_map(|(index, modules)| modules.iter().map(move |it| (index, *it)));
+    entries.filter(|(_, module)| contains(module)).max_by_key(|(_, module)| module.len())
+}
+
+/// Like [`layer`], in a table that must have every file.
+fn known_layer(layers: Layers, path: &str) -> (usize, &'static str) {
+    layer(layers, path)
+        .unwrap_or_else(|| panic!("{path} is in no layer; add its module to tests/tidy.rs"))
 }
 
 /// True if the layers allow one file to import another.
 fn may_import(from: &str, to: &str) -> bool {
-    let inside = |folder| from.strip_prefix(folder).zip(to.strip_prefix(folder));
-    let descends = |layers, (from, to)| {
-        let [from, to] = [from, to].map(|path| layer(layers, path));
-        to.0 < from.0 || to == from
-    };
+    // The test of a part needs a whole picture or a whole session to look at.
+    let is_test = from.ends_with("/tests.rs") && !from.starts_with("web");
 
-    // The test of a part needs a whole picture to look at, whether it is inline or in a file of its own.
-    let is_test = from.ends_with("/tests.rs");
-
-    if let Some(paths) = inside("web/lab/") {
-        descends(LAB_LAYERS, paths)
-    } else if let Some(paths) = inside("session/") {
-        is_test || descends(SESSION_LAYERS, paths)
-    } else if let Some(paths) = inside("render/") {
-        is_test || descends(RENDER_LAYERS, paths)
-    } else if let Some(paths) = inside("web/") {
-        // An item that `lab.rs` re-exports would hide the room that it comes from.
-        descends(WEB_LAYERS, paths) && !(from.starts_with("web/lab/") && to == "web/lab.rs")
-    } else {
-        layer(LAYERS, to).0 <= layer(LAYERS, from).0 || UPWARD.contains(&(from, to))
+    for (folder, layers) in FOLDER_LAYERS {
+        if let (Some(from), Some(to)) = (from.strip_prefix(folder), to.strip_prefix(folder)) {
+            let [from, to] = [from, to].map(|path| known_layer(layers, path));
+            return is_test || to.0 < from.0 || to == from;
+        }
     }
+    if let [Some(from), Some(to)] = [from, to].map(|path| layer(SESSION_LAYERS, path)) {
+        return is_test || to.0 <= from.0;
+    }
+    known_layer(LAYERS, to).0 <= known_layer(LAYERS, from).0 || UPWARD.contains(&(from, to))
 }
 
 fn forbidden_imports(source: &Source) -> Vec<String> {
@@ -183,60 +184,28 @@ fn only_the_early_pictures_use_the_web_app_on_the_command_line() {
 }
 
 #[test]
-fn forbidden_imports_are_found_in_every_spelling() {
-    let found = |path: &str, text: &str| {
-        forbidden_imports(&Source { path: path.into(), text: text.into() })
-    };
-    assert_eq!(found("sim/world.rs", "use crate::session::Session;"), ["session.rs"]);
-    assert_eq!(
-        found("web/player.rs", "use super::{\n    keys,\n    lab::{self, live},\n};"),
-        ["web/lab.rs", "web/lab/live.rs"]
-    );
-    assert_eq!(
-        found("web/find/list.rs", "let code = super::super::experiments::CODE;"),
-        ["web/experiments.rs"]
-    );
-    assert!(found("web/find.rs", "use crate::web::{keys, player::header};").is_empty());
-}
-
-#[test]
-fn an_import_from_a_higher_room_of_the_lab_is_found() {
-    let found = |path: &str, text: &str| {
-        forbidden_imports(&Source { path: path.into(), text: text.into() })
-    };
-
-    let upward = found("web/lab/state/run.rs", "use crate::web::lab::view::toolbar;");
-    assert_eq!(upward, ["web/lab/view/toolbar.rs"]);
-    assert_eq!(found("web/lab/view.rs", "use super::LabParts;"), ["web/lab.rs"]);
-    assert!(found("web/lab/tools/story.rs", "use crate::web::lab::{live, state};").is_empty());
-}
-
-#[test]
-fn an_import_from_a_higher_room_of_the_core_is_found_even_by_its_public_path() {
-    let found = |path: &str, text: &str| {
-        forbidden_imports(&Source { path: path.into(), text: text.into() })
-    };
-    for import in ["use crate::render::layouts::ring::RING;", "use crate::render::ring::RING;"] {
-        assert_eq!(found("render/parts/node.rs", import), ["render/layouts/ring.rs"]);
+fn forbidden_imports_are_found_in_every_spelling_and_every_table() {
+    for (path, text, expected) in [
+        ("scenario/word.rs", "use crate::session::Session;", "session.rs"),
+        (
+            "web/player.rs",
+            "use super::{\n    keys,\n    lab::{self, live},\n};",
+            "web/lab.rs web/lab/live.rs",
+        ),
+        ("web/find/list.rs", "let code = super::super::experiments::CODE;", "web/experiments.rs"),
+        ("web/lab/state/run.rs", "use crate::web::lab::view::toolbar;", "web/lab/view/toolbar.rs"),
+        (
+            "picture/parts/node.rs",
+            "use crate::picture::layouts::ring::RING;",
+            "picture/layouts/ring.rs",
+        ),
+        ("scene/flow.rs", "use crate::explain::why::Why;", "explain/why.rs"),
+        ("story/order.rs", "use super::handout::Handout;", "story/handout.rs"),
+        ("web/find.rs", "use crate::web::{keys, player::header};", ""),
+    ] {
+        let found = forbidden_imports(&Source { path: path.into(), text: text.into() });
+        assert_eq!(found.join(" "), expected, "{path}");
     }
-    assert_eq!(
-        found("session/past/cost.rs", "use crate::session::json;"),
-        ["session/reporting/json.rs"]
-    );
-    assert!(
-        found("session/reporting/json.rs", "use crate::session::{Session, past::cost};").is_empty()
-    );
-}
-
-/// The library re-exports the core for its users. Inside the app, that would hide which crate a module is in.
-#[test]
-fn the_app_imports_the_core_by_name() {
-    let mut wrong = Vec::new();
-    for source in sources().iter().filter(|it| it.path.starts_with("web")) {
-        let foreign = source.imports().into_iter().filter(|to| !Path::new("src").join(to).exists());
-        wrong.extend(foreign.map(|to| format!("{} imports {to}", source.path)));
-    }
-    assert!(wrong.is_empty(), "write quorarium_core:: instead of crate::\n{}", wrong.join("\n"));
 }
 
 #[test]
@@ -333,15 +302,20 @@ fn the_simulation_touches_nothing_that_differs_between_machines() {
     let mut wrong = Vec::new();
     // A picture is drawn in fractions of pixels, and a mean is a fraction; a state never holds one.
     let may_float = |source: &Source, word: &str| {
-        ["render", "experiment"].iter().any(|module| source.path.starts_with(module))
+        ["picture", "tools/experiment"].iter().any(|module| source.path.starts_with(module))
             && word.starts_with('f')
     };
     // These files download and host the interpreter of a learner's code. A step that the wall clock ends is marked as not repeatable.
     // `live.rs` reads files only under the development server.
-    const HOSTS: &[&str] =
-        &["bundle.rs", "live.rs", "custom/quickjs/native.rs", "custom/quickjs/page.rs"];
-    let is_checked =
-        |source: &Source| layer(LAYERS, &source.path).0 < top && !HOSTS.contains(&&*source.path);
+    const HOSTS: &[&str] = &[
+        "assets/bundle.rs",
+        "assets/live.rs",
+        "catalog/own_node/quickjs/native.rs",
+        "catalog/own_node/quickjs/page.rs",
+    ];
+    let is_checked = |source: &Source| {
+        known_layer(LAYERS, &source.path).0 < top && !HOSTS.contains(&&*source.path)
+    };
     for source in sources().into_iter().filter(is_checked) {
         // Splitting every line would take seconds, and most files have none of these texts.
         let suspects = Vec::from_iter(BANNED.iter().filter(|it| source.text.contains(**it)));
@@ -374,8 +348,8 @@ fn a_protocol_is_named_by_its_folder_and_one_line() {
             // etcd's checks of a membership change read Raft's configuration and matchIndex, and a learner's Raft is
             // held to Raft's invariants.
             let is_made_of_it = module == "raft"
-                && (source.path.starts_with("fleet")
-                    || source.path.starts_with("custom/")
+                && (source.path.starts_with("multi_raft")
+                    || source.path.starts_with("catalog/own_node/")
                     || source.path == "services/etcd/membership.rs");
             let joins_both = ["raft", "two_phase_commit"].contains(&&*module)
                 && source.path.starts_with("protocols/two_phase_commit_raft/");

@@ -10,12 +10,11 @@ const EXEMPT: &[&str] = &[
     "protocols",
     // The services themselves, and the consoles of their command-line tools.
     "services",
-    "console",
     "web/lab/view/console.rs",
     // Each practice topic is about one protocol.
-    "practice",
+    "tools/practice",
     // A trace is always one of Raft.
-    "trace",
+    "tools/trace",
 ];
 
 /// The macros and methods that test their arguments.

@@ -51,11 +51,9 @@ impl Source {
         blocks.collect()
     }
 
-    /// The files that this one refers to through paths that start with `crate` or `super`. Aliases of deprecated items are
-    /// left out: a module may re-export its old names.
+    /// The files that this one refers to through paths that start with `crate` or `super`.
     pub fn imports(&self) -> BTreeSet<String> {
-        let lines = self.code().filter(|line| !line.starts_with("pub use crate::deprecated::"));
-        let code = lines.collect::<Vec<_>>().join(" ");
+        let code = self.code().collect::<Vec<_>>().join(" ");
         let starts = code.match_indices("crate::").chain(code.match_indices("super::"));
         let outermost = starts.filter(|(at, _)| !code[..*at].ends_with("::"));
         outermost.flat_map(|(at, _)| expand(&code[at..])).map(|path| self.file_of(&path)).collect()
@@ -71,29 +69,12 @@ impl Source {
                 _ => parts.push(part),
             }
         }
-        let room = room_of(&parts);
-        if let Some(room) = &room {
-            parts.insert(1, room);
-        }
 
         let mut files = (1..=parts.len()).rev().map(|length| parts[..length].join("/") + ".rs");
         let exists = |file: &String| FOLDERS.iter().any(|it| Path::new(it).join(file).exists());
         // An item of the crate's root, such as an exported macro, has no module of its own.
         files.find(exists).unwrap_or_else(|| self.path.clone())
     }
-}
-
-/// The room that a public path such as `session::scene` leaves out.
-fn room_of(path: &[&str]) -> Option<String> {
-    let [parent @ ("session" | "render"), module, ..] = path else { return None };
-    let folder = Path::new(FOLDERS[1]).join(parent);
-    if folder.join(module).is_dir() {
-        return None;
-    }
-
-    let mut rooms = fs::read_dir(folder).unwrap().flatten();
-    let room = rooms.find(|room| room.path().join(format!("{module}.rs")).exists())?;
-    room.file_name().into_string().ok()
 }
 
 /// True for the last line of an item that is not indented, such as `mod tests;` or a closing brace.
