@@ -294,7 +294,11 @@ fn tell(protocol: &'static dyn AnyProtocol, hit: &Hit, options: &SwarmOptions) {
 
 /// Writes a scenario to a file, and says how to replay it.
 fn save(name: &str, seed: u32, scenario: &str) -> String {
-    let file = std::env::temp_dir().join(format!("{name}-{seed}.scenario"));
+    // Anyone can write to the temporary folder, so the file gets a folder of its own there.
+    let file = match tempfile::TempDir::with_prefix("quorarium-swarm-") {
+        Ok(folder) => folder.keep().join(format!("{name}-{seed}.scenario")),
+        Err(error) => return super::Failure::of_path(&std::env::temp_dir(), error).message,
+    };
     match output::save(&file, scenario) {
         Ok(()) => format!("to replay it: quorarium run {}", file.display()),
         Err(failure) => failure.message,

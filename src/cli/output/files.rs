@@ -7,7 +7,6 @@ use quorarium_engine::wording::plural;
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Write};
 use std::path::{Path, PathBuf};
-use std::sync::atomic::{AtomicUsize, Ordering};
 
 /// The longest chain of symbolic links that Linux follows.
 const LINKS_MAX: usize = 40;
@@ -65,16 +64,13 @@ fn ordinary_file(path: &Path) -> Option<PathBuf> {
 }
 
 fn replace(file: &Path, bytes: &[u8]) -> io::Result<()> {
-    // Several threads may be saving into one folder.
-    static SAVED: AtomicUsize = AtomicUsize::new(0);
-    let number = SAVED.fetch_add(1, Ordering::Relaxed);
-    let partial = file.with_file_name(format!(".quorarium-{}-{number}", std::process::id()));
-
     // A limit on file size would otherwise end the program before it can remove the partial file.
     #[cfg(unix)]
-    if number == 0 {
-        let unread = std::sync::Arc::new(std::sync::atomic::AtomicBool::new(false));
-        let _ = signal_hook::flag::register(signal_hook::consts::SIGXFSZ, unread);
+    {
+        static IS_HANDLED: std::sync::Once = std::sync::Once::new();
+        IS_HANDLED.call_once(|| {
+            drop(signal_hook::flag::register(signal_hook::consts::SIGXFSZ, Default::default()))
+        });
     }
 
     // A read-only file stays protected, and a private one, such as an answer key, stays private.
@@ -82,17 +78,19 @@ fn replace(file: &Path, bytes: &[u8]) -> io::Result<()> {
         Err(error) if error.kind() == ErrorKind::NotFound => None,
         old => Some(old?.metadata()?.permissions()),
     };
-    let mut new = File::create(&partial)?;
+
+    // The library's own files are private, whereas a new file should get the usual permissions.
+    let folder = file.parent().unwrap_or(file);
+    let mut new = tempfile::Builder::new()
+        .prefix(".quorarium-")
+        .make_in(folder, |path| File::create_new(path))?;
     if let Some(permissions) = permissions {
         // Some file systems have no permissions.
-        let _ = new.set_permissions(permissions);
+        let _ = new.as_file().set_permissions(permissions);
     }
 
-    let written = new.write_all(bytes);
-    drop(new);
-    written.and_then(|()| fs::rename(&partial, file)).inspect_err(|_| {
-        let _ = fs::remove_file(&partial);
-    })
+    new.as_file_mut().write_all(bytes)?;
+    Ok(new.into_temp_path().persist(file)?)
 }
 
 /// Warns about the files of an earlier export that this one has not replaced, because they look like a part of it.

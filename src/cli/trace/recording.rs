@@ -9,11 +9,12 @@ use signal_hook::consts::SIGINT;
 use std::collections::BTreeSet;
 use std::ffi::{OsStr, OsString};
 use std::path::{self, Path, PathBuf};
-use std::process::{self, Command};
+use std::process::Command;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 use std::{env, fs, io, thread};
+use tempfile::TempDir;
 
 /// The program that runs a server in the lab of 2026.
 const DAEMON: &str = "main/raft1d";
@@ -29,15 +30,6 @@ const WAITS_MAX: usize = 20;
 
 type Variables = Vec<(&'static str, OsString)>;
 
-/// A folder that is deleted when it is dropped.
-struct Scratch(PathBuf);
-
-impl Drop for Scratch {
-    fn drop(&mut self) {
-        let _ = fs::remove_dir_all(&self.0);
-    }
-}
-
 /// Runs the command. Returns the traces in the order of their tests, and true if it has succeeded without a data race.
 pub fn record(
     program: &OsStr,
@@ -47,7 +39,7 @@ pub fn record(
 ) -> Result<(Vec<PathBuf>, bool), Failure> {
     let here = env::current_dir().map_err(|error| Failure::of_path(Path::new("."), error))?;
     let overlay = Overlay::of(&here).map_err(Failure::invalid)?;
-    let scratch = Scratch(temporary_folder("overlay")?);
+    let scratch = temporary_folder("overlay")?;
     let mut variables = install(&overlay, &scratch.0)?;
 
     // The terminal sends Ctrl+C to the tests too. This program outlives the first one, to check what they have recorded.
@@ -56,7 +48,7 @@ pub fn record(
     let _ = signal_hook::flag::register(SIGINT, Arc::clone(&is_interrupted));
 
     if overlay.has_daemons {
-        let daemon = scratch.0.join("raft1d");
+        let daemon = scratch.path().join("raft1d");
         let mut build = Command::new("go");
         build.arg("build").args(detects_races(&overlay, arguments).then_some("-race"));
         build.arg("-o").arg(&daemon).arg(format!("{DAEMON}.go"));
@@ -70,7 +62,7 @@ pub fn record(
         Some(out) => fs::create_dir_all(out)
             .and_then(|()| path::absolute(out))
             .map_err(|error| Failure::of_path(out, error))?,
-        None => temporary_folder("traces")?,
+        None => temporary_folder("traces")?.keep(),
     };
     variables.push(("QUORARIUM_TRACE_FOLDER", folder.clone().into()));
     variables.extend(go_reports::variables(&scratch.0));
@@ -195,16 +187,9 @@ fn succeeds(command: &mut Command, folder: &Path, variables: &Variables) -> Resu
     Ok(status.map_err(failed)?.success())
 }
 
-fn temporary_folder(purpose: &str) -> Result<PathBuf, Failure> {
-    let mut number = process::id();
-    loop {
-        let path = env::temp_dir().join(format!("quorarium-{purpose}-{number}"));
-        match fs::create_dir(&path) {
-            Ok(()) => return Ok(path),
-            Err(error) if error.kind() == io::ErrorKind::AlreadyExists => number += 1,
-            Err(error) => return Err(Failure::of_path(&path, error)),
-        }
-    }
+fn temporary_folder(purpose: &str) -> Result<TempDir, Failure> {
+    TempDir::with_prefix(format!("quorarium-{purpose}-"))
+        .map_err(|error| Failure::of_path(&env::temp_dir(), error))
 }
 
 fn traces_in(folder: &Path) -> BTreeSet<PathBuf> {
