@@ -15,7 +15,7 @@ use quorarium_core::lesson::solution::Solution;
 use quorarium_core::lesson::{Lesson, Part};
 use quorarium_core::scenario::diagnostic::Diagnostic;
 use quorarium_core::scenario::word::did_you_mean;
-use quorarium_core::text::csv_cell;
+use quorarium_core::text::{self, inert};
 use quorarium_core::tools::exercise::catalog;
 use std::path::PathBuf;
 use std::rc::Rc;
@@ -178,5 +178,5 @@ fn table(rows: &[Row]) -> String {
 }
 
 fn csv(rows: &[Row]) -> String {
-    rows.iter().map(|row| row.each_ref().map(|cell| csv_cell(cell)).join(",") + "\n").collect()
+    text::csv(rows.iter().map(|row| row.iter().map(|cell| inert(cell))), csv::QuoteStyle::Always)
 }

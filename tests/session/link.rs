@@ -4,9 +4,7 @@ use proptest::collection::vec;
 use proptest::option::of;
 use proptest::prelude::*;
 use proptest::sample::select;
-use quorarium_core::site::link::{
-    LINK_MAX, Link, Source, View, from_base64url, quotable, to_base64url,
-};
+use quorarium_core::site::link::{LINK_MAX, Link, Source, View, quotable};
 
 fn link() -> impl Strategy<Value = Link> {
     let source = prop_oneof![
@@ -57,33 +55,6 @@ proptest! {
         }
     }
 
-    #[test]
-    fn bytes_are_packed_and_unpacked(bytes in vec(any::<u8>(), 0..100)) {
-        let text = to_base64url(&bytes);
-        prop_assert!(text.bytes().all(|it| it.is_ascii_alphanumeric() || b"-_".contains(&it)));
-        prop_assert_eq!(from_base64url(&text), Some(bytes));
-    }
-}
-
-/// The vectors of RFC 4648, section 10, without their padding, and two for the letters that base64url has of its own.
-#[test]
-fn base64url_is_that_of_the_standard() {
-    for (bytes, text) in [
-        (&b""[..], ""),
-        (b"f", "Zg"),
-        (b"fo", "Zm8"),
-        (b"foo", "Zm9v"),
-        (b"foob", "Zm9vYg"),
-        (b"fooba", "Zm9vYmE"),
-        (b"foobar", "Zm9vYmFy"),
-        (&[0xfb, 0xff], "-_8"),
-    ] {
-        assert_eq!(to_base64url(bytes), text);
-        assert_eq!(from_base64url(text).as_deref(), Some(bytes));
-    }
-    for wrong in ["Z", "Zh", "Zm9", "Zg==", "Zm+v", "Zm/v", "Zm9vZ"] {
-        assert_eq!(from_base64url(wrong), None, "{wrong}");
-    }
 }
 
 #[test]

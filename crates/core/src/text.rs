@@ -140,39 +140,30 @@ pub fn natural_order(left: &str, right: &str) -> Ordering {
     key(left).cmp(key(right)).then_with(|| left.cmp(right))
 }
 
-/// A text as a CSV cell in quotes. A spreadsheet would evaluate a cell that begins like a formula, so such a cell gets a
-/// leading apostrophe.
-pub fn csv_cell(text: &str) -> String {
-    let guard = if is_formula(text) { "'" } else { "" };
-    format!("\"{guard}{}\"", text.replace('"', "\"\""))
+/// Rows as CSV.
+pub fn csv<Row: IntoIterator<Item = String>>(
+    rows: impl IntoIterator<Item = Row>,
+    quotes: csv::QuoteStyle,
+) -> String {
+    let mut writer = csv::WriterBuilder::new().quote_style(quotes).from_writer(Vec::new());
+    for row in rows {
+        writer.write_record(row).expect("all rows have the same length");
+    }
+    String::from_utf8_lossy_owned(writer.into_inner().unwrap_or_default())
 }
 
-/// The same, but without quotes if the text needs none.
-pub(crate) fn short_csv_cell(text: &str) -> String {
-    if is_formula(text) || text.contains([',', '"']) { csv_cell(text) } else { text.to_string() }
-}
-
-fn is_formula(text: &str) -> bool {
-    text.trim_start().starts_with(['=', '+', '-', '@'])
+/// A user's text for a cell of a spreadsheet, which would evaluate it if it began like a formula.
+pub fn inert(text: &str) -> String {
+    let is_formula = text.trim_start().starts_with(['=', '+', '-', '@']);
+    if is_formula { format!("'{text}") } else { text.to_string() }
 }
 
 /// Escapes text for an element or a double-quoted attribute of HTML or XML. Control characters become spaces, because XML has
 /// no way to write most of them.
 pub fn escaped(text: &str) -> String {
-    let mut markup = String::with_capacity(text.len());
-    for letter in text.chars() {
-        match letter {
-            '<' => markup.push_str("&lt;"),
-            '>' => markup.push_str("&gt;"),
-            '&' => markup.push_str("&amp;"),
-            '"' => markup.push_str("&quot;"),
-            _ if letter.is_control() || matches!(letter, '\u{FFFE}' | '\u{FFFF}') => {
-                markup.push(' ')
-            }
-            _ => markup.push(letter),
-        }
-    }
-    markup
+    let is_unwritable =
+        |letter: char| letter.is_control() || matches!(letter, '\u{FFFE}' | '\u{FFFF}');
+    html_escape::encode_double_quoted_attribute(text).replace(is_unwritable, " ")
 }
 
 #[cfg(test)]

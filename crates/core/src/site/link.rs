@@ -21,6 +21,7 @@ use crate::scenario::drawing::PictureChoice;
 use crate::scenario::parse::first_word;
 use crate::scenario::section;
 use crate::text::normalize;
+use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
 use quorarium_engine::sim::history::AnnotationKind;
 use quorarium_engine::translation::tr;
 use route::Route;
@@ -160,7 +161,8 @@ impl Link {
                 let packed = value
                     .strip_prefix('1')
                     .ok_or(tr!("was created by a different version of Quorarium"))?;
-                let bytes = from_base64url(packed).filter(|bytes| !bytes.is_empty());
+                let bytes =
+                    BASE64_URL_SAFE_NO_PAD.decode(packed).ok().filter(|bytes| !bytes.is_empty());
                 self.source = Some(Source::Packed(bytes.ok_or(tr!("is damaged or incomplete"))?));
             }
             "scenario" | "file" | "saved" if value.is_empty() => {
@@ -281,32 +283,7 @@ pub fn few(mut problems: Vec<String>) -> Vec<String> {
     problems
 }
 
-const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-
 /// Bytes as base64url without padding (RFC 4648, section 5).
 pub fn to_base64url(bytes: &[u8]) -> String {
-    let mut text = String::with_capacity(bytes.len().div_ceil(3) * 4);
-    for three in bytes.chunks(3) {
-        let bits = three.iter().fold(0, |bits, byte| bits << 8 | usize::from(*byte));
-        let bits = bits << (8 * (3 - three.len()));
-        for place in 0..=three.len() {
-            text.push(char::from(LETTERS[bits >> (18 - 6 * place) & 63]));
-        }
-    }
-    text
-}
-
-/// Decodes base64url. Returns `None` for an invalid character, or if the bits after the last byte are not zero.
-pub fn from_base64url(text: &str) -> Option<Vec<u8>> {
-    let (mut bytes, mut bits, mut held) = (Vec::with_capacity(text.len() * 3 / 4), 0_u32, 0_u32);
-    for letter in text.bytes() {
-        let value = u32::try_from(LETTERS.iter().position(|known| *known == letter)?).ok()?;
-        (bits, held) = (bits << 6 | value, held + 6);
-        if held >= 8 {
-            held -= 8;
-            bytes.push(u8::try_from(bits >> held).ok()?);
-            bits &= (1 << held) - 1;
-        }
-    }
-    (bits == 0 && held < 6).then_some(bytes)
+    BASE64_URL_SAFE_NO_PAD.encode(bytes)
 }

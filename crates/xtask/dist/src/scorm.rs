@@ -5,6 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
+use html_escape::encode_double_quoted_attribute as escaped;
 use xtask::generator::Generator;
 use xtask::output;
 use xtask::project::{Project, run};
@@ -109,10 +110,6 @@ impl FrontMatter {
         };
         Ok(FrontMatter { id: field("id")?, title: field("title")? })
     }
-}
-
-fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
 }
 
 #[cfg(test)]

@@ -84,7 +84,7 @@ fn element(options: &Options, text: &str) -> String {
     let attributes = String::from_iter(options.iter().map(attribute));
 
     // Quotes are common in a figure, and need no escaping between tags.
-    let text = text.replace('&', "&amp;").replace('<', "&lt;");
+    let text = html_escape::encode_text_minimal(text);
     let markup = format!("<quorarium-stage{attributes}><pre>\n{text}\n</pre></quorarium-stage>");
 
     // A page that states no charset would garble any letter outside ASCII.

@@ -2,7 +2,7 @@
 
 use super::{Experiment, Parameter, rounded, strip};
 use crate::scenario::diagnostic::Diagnostic;
-use crate::text::short_csv_cell;
+use crate::text::{self, inert};
 use quorarium_engine::translation::tr;
 use serde::{Deserialize, Serialize};
 use std::fmt::Write;
@@ -149,24 +149,22 @@ impl<'a> Measurement<'a> {
         let of_values =
             axis.filter(|it| !it.is_empty()).map(|it| format!(" ({it})")).unwrap_or_default();
         let of_values = if *parameter == Parameter::Seed { " range" } else { &of_values };
-        let mut text =
-            format!("series,{parameter}{of_values},seed,{measure} ({unit}),curve ({unit})\n");
-        for (run, measured, formula) in self.rows() {
+        let head = [
+            "series".to_string(),
+            format!("{parameter}{of_values}"),
+            "seed".to_string(),
+            format!("{measure} ({unit})"),
+            format!("curve ({unit})"),
+        ];
+
+        let rows = self.rows().map(|(run, measured, formula)| {
             let (place, value) = self.experiment.point_of(run);
-            let value = if axis.is_some() {
-                cell(values[value].number())
-            } else {
-                short_csv_cell(&values[value].value.text)
-            };
+            let value = &values[value];
+            let value =
+                if axis.is_some() { cell(value.number()) } else { inert(&value.value.text) };
             let seed = cell(self.experiment.seed_of(run).map(f64::from));
-            let _ = writeln!(
-                text,
-                "{},{value},{seed},{},{}",
-                short_csv_cell(&series[place].name),
-                cell(measured),
-                cell(formula)
-            );
-        }
-        text
+            [inert(&series[place].name), value, seed, cell(measured), cell(formula)]
+        });
+        text::csv([head].into_iter().chain(rows), csv::QuoteStyle::Necessary)
     }
 }
