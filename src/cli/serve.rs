@@ -73,7 +73,7 @@ struct Preview {
 pub fn serve(Serve { lessons, open, server }: &Serve, limits: Limits) -> Result<u8, Failure> {
     let Some(path) = lessons else { return server.run(&RwLock::default(), "", *open, || {}) };
     let watch = || Lessons::watcher(std::slice::from_ref(path), limits);
-    let mut watcher = watch();
+    let mut watcher = watch()?;
     let (files, fragment) = match compile(path, limits) {
         // The author may have started the preview in order to fix these errors.
         Err(failure) if failure.code == 1 => {
@@ -89,7 +89,8 @@ pub fn serve(Serve { lessons, open, server }: &Serve, limits: Limits) -> Result<
     server.run(&preview, &fragment, *open, || {
         loop {
             watcher.wait();
-            watcher = watch();
+            // The lessons may now name other scripts.
+            watcher = watch().unwrap_or(watcher);
             exit_code(compile(path, limits).map(|(files, _)| {
                 let mut preview = preview.write().unwrap_or_else(PoisonError::into_inner);
                 *preview = Preview { files, version: preview.version + 1 };

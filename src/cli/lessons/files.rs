@@ -87,7 +87,7 @@ impl Lessons {
     }
 
     /// Watches lessons, and the scripts that their exercises name now.
-    pub fn watcher(paths: &[PathBuf], limits: Limits) -> Watcher {
+    pub fn watcher(paths: &[PathBuf], limits: Limits) -> Result<Watcher, Failure> {
         let scripts = Lessons::read(paths, limits).map(|it| it.scripts).unwrap_or_default();
         Watcher::new(&[paths, &scripts].concat())
     }
