@@ -11,7 +11,6 @@ use super::output::{say, warn};
 use super::{Failure, exit_code, trace};
 use http::Request;
 use page::Files;
-use percent_encoding::percent_decode_str;
 use quorarium_core::lesson::Lesson;
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::scenario::section::{self, SectionKind};
@@ -177,32 +176,15 @@ impl Server {
 }
 
 fn respond(request: Request, page: &Files, preview: &RwLock<Preview>) -> io::Result<()> {
-    let path = percent_decode_str(request.path()).decode_utf8_lossy().into_owned();
-    let name = path.trim_start_matches('/');
-    if page.contains_key(&format!("{name}/index.html")) {
-        return http::redirect_to_folder(request);
+    let preview = || preview.read().unwrap_or_else(PoisonError::into_inner);
+    let (path, version) = (request.path().to_string(), preview().version);
+
+    let index = || String::from_utf8(page.get("index.html")?.clone()).ok();
+    if let Some((name, text)) = live::live_file(&path, version, index) {
+        return http::send(request, "200 OK", name, "", text.as_bytes());
     }
-    let name = &*if path.ends_with('/') { format!("{name}index.html") } else { name.to_string() };
-    let found = {
-        let preview = preview.read().unwrap_or_else(PoisonError::into_inner);
-        let index = || String::from_utf8(page.get("index.html")?.clone()).ok();
-        let live = live::live_file(&path, preview.version, index)
-            .map(|(name, text)| (name, text.into_bytes()));
-        live.or_else(|| Some((name, preview.files.get(name)?.clone())))
-    };
-    let found = found.or_else(|| Some((name, page::file(page, name)?)));
-    let (status, (name, bytes)) = match found {
-        Some(file) => ("200 OK", file),
-        None => {
-            ("404 Not Found", ("missing.txt", format!("file not found: {path}\n").into_bytes()))
-        }
-    };
-    http::answer(
-        request,
-        status,
-        http::mime(Path::new(name)),
-        "",
-        bytes.len() as u64,
-        &mut &bytes[..],
-    )
+    http::respond(request, &path, "", |name| {
+        let own = preview().files.get(name).cloned();
+        own.or_else(|| page::file(page, name))
+    })
 }

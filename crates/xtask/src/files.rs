@@ -5,58 +5,24 @@
 #[path = "../../../src/cli/serve/http.rs"]
 mod http;
 
-use std::fs::{self, File};
-use std::io;
 use std::path::{Path, PathBuf};
+use std::{fs, io};
 
-use percent_encoding::percent_decode_str;
-
-pub use http::{Request, answer, mime, serve};
+pub use http::{Request, answer, mime, send, serve};
 
 /// Responds to a request for `path`, which is relative to the folder. `more` holds extra header lines to send with a file.
 pub fn respond(request: Request, root: &Path, path: &str, more: &str) -> io::Result<()> {
-    let found = locate(root, path);
-    let asked = request.path();
-    let is_index = found.as_ref().is_some_and(|file| file.ends_with("index.html"));
-    if is_index && !asked.ends_with('/') && !asked.ends_with("index.html") {
-        return http::redirect_to_folder(request);
-    }
-    match found.and_then(|file| File::open(&file).ok().map(|open| (open, mime(&file)))) {
-        Some((mut file, mime)) => {
-            let length = file.metadata()?.len();
-            answer(request, "200 OK", mime, more, length, &mut file)
-        }
-        None => {
-            let text = format!("file not found: {path}\n");
-            let length = text.len() as u64;
-            answer(
-                request,
-                "404 Not Found",
-                "text/plain; charset=utf-8",
-                "",
-                length,
-                &mut text.as_bytes(),
-            )
-        }
-    }
+    http::respond(request, path, more, |name| fs::read(file_inside(root, root.join(name))?).ok())
 }
 
 /// The file for an address. A folder resolves to its index.html.
 pub fn locate(root: &Path, path: &str) -> Option<PathBuf> {
-    let path = path.split(['?', '#']).next().unwrap_or_default();
-    let decoded = percent_decode_str(path).decode_utf8().ok()?;
-    let mut file = root.to_owned();
-    for part in decoded.split('/').filter(|part| !part.is_empty() && *part != ".") {
-        // Reject `..` and any component that the OS would treat as a path, because they could escape the folder.
-        if part == ".." || part.contains(['\\', ':', '\0']) {
-            return None;
-        }
-        file.push(part);
-    }
-    if fs::metadata(&file).ok()?.is_dir() {
-        file.push("index.html");
-    }
-    // A symbolic link could lead out of the folder too.
+    let file = root.join(http::file_name(path)?);
+    file_inside(root, if file.is_dir() { file.join("index.html") } else { file })
+}
+
+/// A symbolic link could lead out of the folder.
+fn file_inside(root: &Path, file: PathBuf) -> Option<PathBuf> {
     let is_inside = file.canonicalize().ok()?.starts_with(root.canonicalize().ok()?);
     (is_inside && file.is_file()).then_some(file)
 }

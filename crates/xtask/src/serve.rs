@@ -159,7 +159,7 @@ fn listen(
 fn respond(request: Request, path: &str, folder: &Path) -> io::Result<()> {
     let index = || fs::read_to_string(folder.join("index.html")).ok();
     match live::live_file(path, VERSION.load(Ordering::Relaxed), index) {
-        Some((name, text)) => respond_with_text(request, "200 OK", name, &text),
+        Some((name, text)) => files::send(request, "200 OK", name, "", text.as_bytes()),
         None => files::respond(request, folder, path, ""),
     }
 }
@@ -168,16 +168,19 @@ fn respond(request: Request, path: &str, folder: &Path) -> io::Result<()> {
 fn respond_with_static_page(request: Request, page: &DevPage, address: &str) -> io::Result<()> {
     let version = VERSION.load(Ordering::Relaxed);
     match page.static_page(address) {
-        Ok(html) => {
-            respond_with_text(request, "200 OK", "index.html", &live::reloading(&html, version))
-        }
-        Err(error) => {
-            respond_with_text(request, "404 Not Found", "error.txt", &format!("{error:#}\n"))
-        }
+        Ok(html) => files::send(
+            request,
+            "200 OK",
+            "index.html",
+            "",
+            live::reloading(&html, version).as_bytes(),
+        ),
+        Err(error) => files::send(
+            request,
+            "404 Not Found",
+            "error.txt",
+            "",
+            format!("{error:#}\n").as_bytes(),
+        ),
     }
-}
-
-fn respond_with_text(request: Request, status: &str, name: &str, text: &str) -> io::Result<()> {
-    let mime = files::mime(Path::new(name));
-    files::answer(request, status, mime, "", text.len() as u64, &mut text.as_bytes())
 }

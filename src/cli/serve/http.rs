@@ -6,6 +6,7 @@
 //! Listening on 127.0.0.1 does not keep other websites out, because a site can point its own name at that address (DNS
 //! rebinding). So the server also checks the name under which it is asked.
 
+use percent_encoding::percent_decode_str;
 use std::io::{self, Read, Write};
 use std::net::{IpAddr, TcpListener, TcpStream};
 use std::path::Path;
@@ -90,7 +91,57 @@ fn reject_host(request: Request) -> io::Result<()> {
         "This server rejects requests for names other than localhost, so that websites cannot read your files.\n\
          To use a proxy or a tunnel, restart the server with its name in the environment variable {ALLOWED_HOSTS}.\n"
     );
-    answer(request, "403 Forbidden", "text/plain", "", text.len() as u64, &mut text.as_bytes())
+    send(request, "403 Forbidden", "error.txt", "", text.as_bytes())
+}
+
+/// The name of the file that a path asks for, below the root of a site. It is `None` if the path could lead out of the site.
+pub fn file_name(path: &str) -> Option<String> {
+    let path = percent_decode_str(path.split(['?', '#']).next()?).decode_utf8().ok()?;
+    let parts = Vec::from_iter(path.split('/').filter(|part| !["", "."].contains(part)));
+
+    // The system would treat a part with one of these signs as a path of its own.
+    let escapes = |part: &&str| *part == ".." || part.contains(['\\', ':', '\0']);
+    (!parts.iter().any(escapes)).then(|| parts.join("/"))
+}
+
+/// Responds as a static host would to a request for `path`, which is relative to the site. `read` gets the name of a file, and
+/// `more` holds extra header lines to send with it.
+pub fn respond(
+    request: Request,
+    path: &str,
+    more: &str,
+    read: impl Fn(&str) -> Option<Vec<u8>>,
+) -> io::Result<()> {
+    if let Some(name) = file_name(path) {
+        if let Some(bytes) = read(&name) {
+            return send(request, "200 OK", &name, more, &bytes);
+        }
+
+        let index = format!("{name}/index.html");
+        match read(index.trim_start_matches('/')) {
+            Some(_) if !request.path().ends_with('/') => return redirect_to_folder(request),
+            Some(bytes) => return send(request, "200 OK", &index, more, &bytes),
+            None => {}
+        }
+    }
+    send(
+        request,
+        "404 Not Found",
+        "missing.txt",
+        "",
+        format!("file not found: {path}\n").as_bytes(),
+    )
+}
+
+/// Responds with the contents of a file, whose name decides its type.
+pub fn send(
+    request: Request,
+    status: &str,
+    name: &str,
+    more: &str,
+    mut bytes: &[u8],
+) -> io::Result<()> {
+    answer(request, status, mime(Path::new(name)), more, bytes.len() as u64, &mut bytes)
 }
 
 /// Responds with `more` header lines, and closes the connection. Browsers must revalidate the file unless `more` says otherwise.
@@ -115,7 +166,7 @@ pub fn answer(
 }
 
 /// Redirects the address of a folder that lacks its final slash, because the relative links of the folder's page need it.
-pub fn redirect_to_folder(request: Request) -> io::Result<()> {
+fn redirect_to_folder(request: Request) -> io::Result<()> {
     let (path, query) = request.url.split_at(request.path().len());
     let location =
         format!("Location: ./{}/{query}\r\n", path.rsplit('/').next().unwrap_or_default());
