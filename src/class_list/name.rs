@@ -60,7 +60,7 @@ pub(super) fn cleaned(line: &str) -> String {
     let words = visible.split(|letter: char| letter.is_whitespace() || letter.is_control());
     let name = words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ");
     let name = name.trim_matches([',', ';', ' ']);
-    match name.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')) {
+    match name.strip_circumfix('"', '"') {
         Some(inner) if !inner.replace("\"\"", "").contains('"') => {
             inner.trim().replace("\"\"", "\"")
         }

@@ -87,7 +87,7 @@ pub(super) fn without_borders(text: &str) -> String {
     let has_border = text.lines().any(|line| is_border(line) && line.contains(['|', '+']));
 
     let plain = |line: &str| {
-        let inner = line.trim().strip_prefix('|').and_then(|rest| rest.strip_suffix('|'));
+        let inner = line.trim().strip_circumfix('|', '|');
         match inner.or((has_border && line.contains('|')).then_some(line)) {
             _ if is_border(line) => String::new(),
             Some(cells) => Vec::from_iter(cells.split('|').map(str::trim)).join("\t"),

@@ -153,7 +153,8 @@ mod tests {
             play(&mut state, 90, |state, at| writes.push((state.run.shown.scene.requests, at)));
             writes.dedup_by_key(|(requests, _)| *requests);
 
-            let gaps: Vec<u32> = writes[1..].windows(2).map(|it| it[1].1 - it[0].1).collect();
+            let gaps: Vec<u32> =
+                writes[1..].array_windows().map(|[one, next]| next.1 - one.1).collect();
             assert!(gaps.len() >= 8, "{statement}: {gaps:?}");
             assert!(gaps.iter().all(|gap| (4_000..=8_000).contains(gap)), "{statement}: {gaps:?}");
         }

@@ -65,7 +65,7 @@ async fn watch(page: &Page, protocol: &str) -> WebDriverResult<()> {
     }
     let seen = "return [seen.frames, seen.messages, seen.captions]";
     let [frames, messages, captions]: [Vec<f64>; 3] = page.evaluate(seen).await?.convert()?;
-    let mut gaps: Vec<f64> = frames.windows(2).map(|pair| pair[1] - pair[0]).collect();
+    let mut gaps: Vec<f64> = frames.array_windows().map(|[one, next]| next - one).collect();
     gaps.sort_by(f64::total_cmp);
     let shortest = |all: &[f64]| {
         format!("{:.2} (of {})", all.iter().copied().fold(f64::NAN, f64::min) / 1e3, all.len())

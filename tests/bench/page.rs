@@ -97,7 +97,7 @@ async fn watch_frames(page: &Page, name: &str) -> WebDriverResult<()> {
     let elements: u64 =
         page.evaluate("return document.querySelectorAll('svg *').length").await?.convert()?;
     let played = &times[first..];
-    let mut gaps: Vec<f64> = played.windows(2).map(|pair| pair[1] - pair[0]).collect();
+    let mut gaps: Vec<f64> = played.array_windows().map(|[one, next]| next - one).collect();
     gaps.sort_by(f64::total_cmp);
     let count = played.len().max(1) as f64;
     let spent = |metric: &str| (after[metric] - before[metric]) * 1e3 / count;

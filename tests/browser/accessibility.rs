@@ -52,9 +52,9 @@ fn reduced_motion_skips_the_animation_of_a_step() {
             page.execute_async(STEPS, Vec::<Value>::new()).await?.convert()?;
         // Not faster than one in 900 ms; how much slower is the machine's affair.
         assert!((1..=4).contains(&steps.len()), "{steps:?}");
-        for pair in steps.windows(2) {
+        for [one, next] in steps.array_windows() {
             // Steps that change nothing are passed over.
-            let number = pair[1].0 - pair[0].0;
+            let number = next.0 - one.0;
             assert!(number > 0.99, "{number} steps: {steps:?}");
         }
         Ok(())
@@ -153,8 +153,8 @@ fn steps_are_announced_to_screen_readers() {
             page.execute_async(SPOKEN, vec![json!(6)]).await?.convert()?;
         let said: Vec<_> = said.into_iter().filter(|(text, _)| !text.is_empty()).collect();
         assert!((1..=4).contains(&said.len()), "{said:#?}");
-        for pair in said.windows(2) {
-            assert!(pair[1].1 - pair[0].1 > 1_900.0, "{said:#?}");
+        for [one, next] in said.array_windows() {
+            assert!(next.1 - one.1 > 1_900.0, "{said:#?}");
         }
         for (text, _) in &said {
             assert!(lab.notable.iter().any(|word| text.contains(word)), "{text}");

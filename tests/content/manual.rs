@@ -35,7 +35,7 @@ fn published() -> BTreeMap<String, String> {
     assert_eq!(code, Some(0), "{error}");
     let files = fs::read_dir(out).unwrap().map(Result::unwrap).map(|file| {
         let path = format!("{MANUAL}{}", file.file_name().display());
-        (path, String::from_utf8_lossy(&fs::read(file.path()).unwrap()).into_owned())
+        (path, String::from_utf8_lossy_owned(fs::read(file.path()).unwrap()))
     });
     files.chain([("reference.html".to_string(), reference::page())]).collect()
 }

@@ -225,7 +225,7 @@ fn a_budget_that_runs_out_leaves_it_undecided_unless_another_key_is_broken() {
     assert_eq!(check(&calls, 0), Verdict::Undecided { key: "a".to_string() });
     assert_eq!(check(&calls, 100), Verdict::Linearizable);
     calls.push(get(1, "c", Some("1"), 9, 10));
-    assert!(matches!(check(&calls, 0), Verdict::Broken { key, .. } if key == "c"));
+    std::assert_matches!(check(&calls, 0), Verdict::Broken { key, .. } if key == "c");
 }
 
 #[test]

@@ -322,9 +322,9 @@ const NEEDED_TO_COME_BACK: &[(&str, u32)] = &[
 fn without_a_rule_of_liveness_a_cluster_does_not_come_back() {
     for (id, seed) in NEEDED_TO_COME_BACK {
         let (kind, rule) = rules().find(|(_, rule)| rule.id == *id).unwrap();
-        assert!(matches!(rule.switch, Switch::Liveness { .. }), "{id}");
+        std::assert_matches!(rule.switch, Switch::Liveness { .. }, "{id}");
         let failure = run(kind, *seed, Some(rule)).found.map(|found| found.failure);
-        assert!(matches!(failure, Some(Failure::Recovery(_))), "{id}, seed {seed}: {failure:?}");
+        std::assert_matches!(failure, Some(Failure::Recovery(_)), "{id}, seed {seed}: {failure:?}");
         assert_eq!(run(kind, *seed, None).found, None, "{id} is on");
     }
 }

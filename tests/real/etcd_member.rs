@@ -135,7 +135,7 @@ impl Member {
 
     /// What it has logged since its last start.
     pub fn log(&self) -> String {
-        String::from_utf8_lossy(&fs::read(self.file("log")).unwrap_or_default()).into_owned()
+        String::from_utf8_lossy_owned(fs::read(self.file("log")).unwrap_or_default())
     }
 
     /// True if it runs and serves clients. Before that, a call would hang.

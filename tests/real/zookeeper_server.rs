@@ -99,7 +99,7 @@ impl Server {
             .spawn()
             .expect("Java starts");
         client.stdin.take().unwrap().write_all(format!("{command}\nquit\n").as_bytes()).unwrap();
-        String::from_utf8_lossy(&client.wait_with_output().unwrap().stderr).into_owned()
+        String::from_utf8_lossy_owned(client.wait_with_output().unwrap().stderr)
     }
 
     /// The answers to these commands on an empty tree, a line for each.

@@ -528,11 +528,10 @@ fn a_history_can_be_copied_into_a_lesson() {
     let text = "cluster raft 3\nseed 3\nrun until leader != none\ncrash A\nstep 2\n";
     let session = replay(text);
     let block = session.to_block();
-    let inside = block.strip_prefix("```scenario\n").and_then(|it| it.strip_suffix("```\n"));
+    let inside = block.strip_circumfix("```scenario\n", "```\n");
     assert_eq!(inside, Some(&*session.to_scenario()));
     let solution = session.to_solution();
-    let moves =
-        solution.strip_prefix("solution = \"\"\"\n").and_then(|it| it.strip_suffix("\"\"\"\n"));
+    let moves = solution.strip_circumfix("solution = \"\"\"\n", "\"\"\"\n");
     let again = replay(&format!(
         "cluster raft 3\nseed 3\n{}",
         moves.expect("the moves in quotation marks")

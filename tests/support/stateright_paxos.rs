@@ -315,6 +315,6 @@ pub fn our_count(clients: u8) -> usize {
         Question { harms: vec![Failure::Invariant(ONE_VALUE)], bounds, ..Question::default() };
     let mut search = Search::new(&World::new(&setup).unwrap(), Theory::of::<Ours>(), &question);
     let limits = Limits { depth: usize::MAX, situations: usize::MAX, bytes: usize::MAX };
-    assert!(matches!(search.advance(usize::MAX, &limits), Some(End::Exhausted)));
+    std::assert_matches!(search.advance(usize::MAX, &limits), Some(End::Exhausted));
     search.states()
 }

@@ -119,7 +119,7 @@ fn a_folder_stands_for_its_traces() {
     let out = folder("traces");
     let check = || quorarium(&["trace", out.to_str().unwrap()]);
     written(&out, "notes.txt", "not a trace");
-    assert!(matches!(check(), (Some(2), _, errors) if errors.contains("has no traces")));
+    std::assert_matches!(check(), (Some(2), _, errors) if errors.contains("has no traces"));
 
     written(&out, "first.jsonl", FROZEN);
     written(&out, "second.jsonl.gz", gzipped(FROZEN));

@@ -529,7 +529,7 @@ impl Session {
     /// The actions that lead to the current state, without the setup, as the solution of a lesson's goal.
     pub fn to_solution(&self) -> String {
         let text = self.to_scenario_without_code();
-        let moves = text.strip_prefix(&self.set_up).unwrap_or(&text);
+        let moves = text.trim_prefix(&self.set_up);
         format!("solution = \"\"\"\n{moves}\"\"\"\n")
     }
     /// The whole history as a scenario: all branches to their ends, and then the current branch and the present step.

@@ -73,7 +73,7 @@ pub fn accept(bytes: &[u8], decoded: &str, is_malformed: bool) -> Result<String,
 pub fn normalize(text: &str) -> Cow<'_, str> {
     // These end lines only in a text that has no ordinary line endings. Elsewhere they may be part of a title.
     const SEPARATORS: [char; 3] = ['\u{85}', '\u{2028}', '\u{2029}'];
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
+    let text = text.trim_prefix('\u{feff}');
     if text.contains('\r') {
         text.replace("\r\n", "\n").replace('\r', "\n").into()
     } else if !text.contains('\n') && text.contains(SEPARATORS) {

@@ -168,7 +168,7 @@ fn duration(value: &str) -> Result<Micros, String> {
 
 /// Parses the space-separated `name=value` options after the first word. A quoted value may contain spaces.
 fn options(info: &str) -> Result<Vec<(String, String)>, String> {
-    let mut rest = info.strip_prefix(WORD).unwrap_or(info);
+    let mut rest = info.trim_prefix(WORD);
     if !rest.is_empty() && !rest.starts_with([' ', '\t']) {
         return Err(format!(
             "expected a space after `{WORD}`, followed by options such as step=50"

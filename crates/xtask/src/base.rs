@@ -19,7 +19,7 @@ impl FromStr for Base {
             );
         }
         let is_plain = |letter: char| letter.is_ascii_alphanumeric() || "-._~".contains(letter);
-        let inside = text.strip_prefix('/').and_then(|rest| rest.strip_suffix('/'));
+        let inside = text.strip_circumfix('/', '/');
         let is_fine = |part: &str| {
             !part.is_empty() && part.chars().all(is_plain) && part != "." && part != ".."
         };

@@ -118,7 +118,7 @@ pub fn is_ci() -> bool {
 /// Runs a command silently, and returns its output if it succeeded.
 pub fn output_of(program: &str, arguments: &[&str]) -> Option<String> {
     let output = Command::new(program).args(arguments).stdin(Stdio::null()).output().ok()?;
-    output.status.success().then(|| String::from_utf8_lossy(&output.stdout).into_owned())
+    output.status.success().then(|| String::from_utf8_lossy_owned(output.stdout))
 }
 
 /// Looks a program up on the `PATH`, as the shell would.

@@ -157,7 +157,7 @@ fn declared(types: &str) -> Vec<&str> {
                 let member = line.trim_start();
                 let words = ["private constructor", "static ", "readonly ", "["];
                 let member = words.iter().fold(member, |member, word| match *word {
-                    "static " | "readonly " => member.strip_prefix(word).unwrap_or(member),
+                    "static " | "readonly " => member.trim_prefix(word),
                     _ if member.starts_with(word) => "",
                     _ => member,
                 });

@@ -68,7 +68,7 @@ impl Pipe {
     pub fn take_stderr(&self) -> String {
         let marked = (&self.marks).write_all(MARK).ok();
         let bytes = marked.and_then(|()| self.stderr.recv_timeout(PATIENCE).ok());
-        String::from_utf8_lossy(&bytes.unwrap_or_default()).into_owned()
+        String::from_utf8_lossy_owned(bytes.unwrap_or_default())
     }
 
     /// Closes the process's standard input, and gives it half a second to exit. Returns its status if it does.

@@ -191,7 +191,7 @@ fn append(trace: &Path, events: &[Value]) -> io::Result<()> {
 
 /// A file that Go had no reason to write is empty.
 fn text_of(path: &Path) -> String {
-    String::from_utf8_lossy(&fs::read(path).unwrap_or_default()).into_owned()
+    String::from_utf8_lossy_owned(fs::read(path).unwrap_or_default())
 }
 
 #[cfg(test)]

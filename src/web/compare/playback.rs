@@ -37,7 +37,7 @@ impl Playback {
             UiAction::End => comparison.end,
             UiAction::Speed(speed) => return self.pace.speed = speed,
             UiAction::TogglePlay => {
-                self.is_playing = !self.is_playing;
+                self.is_playing.toggle();
                 if self.is_playing && from == comparison.end {
                     self.at = Micros::ZERO;
                 }

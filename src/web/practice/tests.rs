@@ -166,7 +166,7 @@ fn a_mistake_in_an_address_is_named() {
         ("", "seed=3", "a seed but no topic"),
     ] {
         let messages = planner(&record, 9).open(family, Query::parse(query)).2;
-        assert!(matches!(&messages[..], [only] if only.contains(message)), "{messages:?}");
+        std::assert_matches!(&messages[..], [only] if only.contains(message), "{messages:?}");
     }
 }
 

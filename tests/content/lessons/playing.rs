@@ -67,7 +67,7 @@ fn a_lesson_is_played_from_its_first_part_to_its_last() {
     let first =
         "A stands in term 1 and needs a vote, §5.2, and its term is no ballot. C has not voted.";
     assert_eq!(read(&player), [first]);
-    assert!(matches!(player.pending(), Pending::Question(_)));
+    std::assert_matches!(player.pending(), Pending::Question(_));
     assert_eq!(player.focus(&session).len(), 1);
 
     player.choose(7);
@@ -81,7 +81,7 @@ fn a_lesson_is_played_from_its_first_part_to_its_last() {
     player.choose(0);
     assert_eq!(question(&player).chosen, Some(1), "what was answered stays answered");
 
-    assert!(matches!(player.pending(), Pending::Moves(_)));
+    std::assert_matches!(player.pending(), Pending::Moves(_));
     assert!(!player.is_done());
     assert!(player.focus(&session).is_empty());
     player.go_on(&mut session).unwrap();
@@ -206,7 +206,7 @@ fn a_reader_who_acts_before_the_answer_leads_the_question_astray() {
         player.choose(0);
         assert_eq!(player.go_on(&mut session).is_ok(), goes_on, "{act_of}");
         assert_eq!(question(&player).outcome, Some(Outcome::Astray), "{act_of}");
-        assert!(matches!(player.pending(), Pending::Moves(_)), "{act_of}: the lesson goes on");
+        std::assert_matches!(player.pending(), Pending::Moves(_), "{act_of}: the lesson goes on");
         assert!(player.go_on(&mut session).is_err(), "{act_of}: there is no vote to deliver");
     }
 }

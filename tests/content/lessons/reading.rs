@@ -166,7 +166,7 @@ fn a_label_replaces_a_role_from_its_step_to_the_end_of_the_argument() {
 fn an_argument_builds_up_below_one_heading_and_points_at_its_links() {
     let mut reader = Reader::<Session>::open(&lesson(ARGUMENT), 0);
     let (heading, state) = (reader.reading.heading(), reader.run.fingerprint());
-    assert!(matches!(heading, Heading::Headline(_)));
+    std::assert_matches!(heading, Heading::Headline(_));
     assert_eq!(reader.reading.folded(&reader.reading.passage()).len(), 1);
 
     let mut pointed_at = Vec::new();
@@ -178,7 +178,7 @@ fn an_argument_builds_up_below_one_heading_and_points_at_its_links() {
     }
     let second = vec![Target::Node(1), Target::Cell(1, 1), Target::Cell(2, 1)];
     assert_eq!(pointed_at, [vec![Target::Cell(0, 1)], second, vec![], vec![]]);
-    assert!(matches!(reader.reading.passage().kind, Kind::Question(_)));
+    std::assert_matches!(reader.reading.passage().kind, Kind::Question(_));
     assert_eq!(reader.reading.stop().len(), 5);
 }
 
@@ -343,7 +343,7 @@ fn the_number_in_a_released_record_counts_only_while_the_script_is_the_same() {
     let longer = ARGUMENT.replace("```headline\nEvery", &format!("{openings}```headline\nEvery"));
     for lesson in [old, lesson(&longer)] {
         let reopened = Reader::<Session>::resumed(&lesson, 0, &record);
-        assert!(matches!(reopened.reading.passage().kind, Kind::Answer(_)));
+        std::assert_matches!(reopened.reading.passage().kind, Kind::Answer(_));
     }
 }
 
@@ -352,10 +352,10 @@ fn a_frozen_record_opens_at_its_passage() {
     let record = include_str!("../../data/frozen/passage-record-format1.txt");
     let reader = Reader::<Session>::resumed(&lesson(ARGUMENT), 0, record.trim());
     let Kind::Item { list, item } = reader.reading.passage().kind else { panic!("no argument") };
-    assert!(matches!(
+    std::assert_matches!(
         &reader.reading.player.lesson().parts[0].blocks[list],
         Block::Prose(Prose::List(..))
-    ));
+    );
     assert_eq!(item, 1);
 }
 
@@ -421,7 +421,7 @@ fn a_choice_follows_its_question_and_a_new_question_is_asked_first() {
 
         for same in [text, &moved, &translated] {
             let reopened = reader.reopened_in(&lesson(same));
-            assert!(matches!(reopened.reading.passage().kind, Kind::Answer(_)));
+            std::assert_matches!(reopened.reading.passage().kind, Kind::Answer(_));
             assert_eq!(chosen(&reopened), chosen(&reader));
         }
         for replaced in [
@@ -429,7 +429,7 @@ fn a_choice_follows_its_question_and_a_new_question_is_asked_first() {
             reworded.replace("```predict", "```headline\nA is down.\n```\n```predict"),
         ] {
             let reopened = reader.reopened_in(&lesson(&replaced));
-            assert!(matches!(reopened.reading.passage().kind, Kind::Question(_)));
+            std::assert_matches!(reopened.reading.passage().kind, Kind::Question(_));
             assert_eq!(chosen(&reopened), None);
         }
     }
@@ -440,7 +440,7 @@ fn the_answer_to_a_question_that_e58df450_replaced_opens_at_the_new_question() {
     let saved = LastPart::read(include_str!("../../data/frozen/last-part-3de75edd.txt")).unwrap();
     let reader =
         Reader::<Session>::resumed(&built_in_named(&saved.lesson), saved.part, saved.work.trim());
-    assert!(matches!(reader.reading.passage().kind, Kind::Question(_)));
+    std::assert_matches!(reader.reading.passage().kind, Kind::Question(_));
 }
 
 #[test]

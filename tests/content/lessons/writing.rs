@@ -46,7 +46,7 @@ fn a_summary_may_have_long_lines_and_more_than_three() {
     assert_passes(&text);
     let lesson = source(&text).lesson;
     let last = lesson.parts.last().and_then(|part| part.blocks.last());
-    assert!(matches!(last, Some(Block::Remember(points)) if points.len() == 5), "{last:?}");
+    std::assert_matches!(last, Some(Block::Remember(points)) if points.len() == 5, "{last:?}");
 }
 
 #[test]

@@ -102,7 +102,10 @@ fn the_table_agrees_with_disks_and_messages_after_every_event() {
             let scene = session.scene();
             assert!(scene.ballots.len() <= BALLOTS);
             assert!(
-                scene.ballots.windows(2).all(|two| number(&two[0].number) > number(&two[1].number))
+                scene
+                    .ballots
+                    .array_windows()
+                    .all(|[one, next]| number(&one.number) > number(&next.number))
             );
             check(&scene);
             rows += scene.ballots.len();

@@ -70,7 +70,7 @@ impl Step<Paxos> {
     pub fn number(&self) -> Ballot {
         let asked = [2, 3, 4].map(|acceptor| self.only_to(NodeId(acceptor)));
         assert!(asked.iter().all(|message| *message == asked[0]), "{asked:?}");
-        assert!(matches!(asked[0], PaxosMessage::Prepare { .. }), "{asked:?}");
+        std::assert_matches!(asked[0], PaxosMessage::Prepare { .. }, "{asked:?}");
         asked[0].n()
     }
 }

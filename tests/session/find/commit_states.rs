@@ -72,7 +72,7 @@ fn reached(setup: &str, timeouts: u8, crashes: u8) -> BTreeSet<States> {
         ..Question::default()
     };
     let mut search = Search::watching(&world, theory, &question, Some(watch));
-    assert!(matches!(finish(&mut search), End::Exhausted));
+    std::assert_matches!(finish(&mut search), End::Exhausted);
     println!("{setup:?}: {} states", search.states());
     seen.take()
 }

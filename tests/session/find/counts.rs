@@ -52,7 +52,7 @@ fn threads(count: usize) -> Threads {
 fn count(set_up: &str, most: Most, question: Question) -> usize {
     let mut search = search(set_up, most, question);
     search.use_threads(threads(2));
-    assert!(matches!(finish(&mut search), End::Exhausted), "{set_up} {most:?}");
+    std::assert_matches!(finish(&mut search), End::Exhausted, "{set_up} {most:?}");
     search.states()
 }
 

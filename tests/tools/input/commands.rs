@@ -49,7 +49,7 @@ fn an_ambiguous_command_is_sent_as_it_is_with_a_warning() {
     ] {
         let (operation, warnings) = sent(command);
         assert_eq!(Some(operation), literally(command));
-        assert!(matches!(&warnings[..], [only] if only.contains(says)), "{command}: {warnings:?}");
+        std::assert_matches!(&warnings[..], [only] if only.contains(says), "{command}: {warnings:?}");
     }
     assert_eq!(sent("get x=1").0, Operation::Get { key: "x=1".into() });
 }

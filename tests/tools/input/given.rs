@@ -173,7 +173,7 @@ fn a_link_opens_on_the_stated_disks_even_if_they_contradict_each_other() {
     ] {
         let text = scenario(cluster, given, &format!("expect {stated}\nrun 1s"));
         let problems = open_shared(&text, None).unwrap().problems;
-        assert!(matches!(&problems[..], [only] if only.message.contains(says)), "{problems:?}");
+        std::assert_matches!(&problems[..], [only] if only.message.contains(says), "{problems:?}");
         assert!(open_scenario(&text).is_err());
     }
     assert!(open_shared("cluster raft 3\nset los 5%", None).is_err());

@@ -72,7 +72,7 @@ fn the_single_file_is_assembled_from_its_template() {
     written(&page, "quorarium.template", format!("{head}[\"a.wasm\"]{tail}"));
     let serving = Serving::start(Command::new(PROGRAM), &["serve"], &page.to_string_lossy());
     let file = String::from_utf8(get(&serving, "quorarium.html").unwrap()).unwrap();
-    let packed = file.strip_prefix(head).and_then(|it| it.strip_suffix(tail)).unwrap();
+    let packed = file.strip_circumfix(head, tail).unwrap();
     let packed = BASE64_STANDARD.decode(packed).unwrap();
     let files = std::io::read_to_string(DeflateDecoder::new(&packed[..])).unwrap();
     assert_eq!(files, "[[\"a.wasm\",7]]\nprogram");

@@ -69,12 +69,12 @@ impl CommandText {
 impl FromStr for CommandText {
     type Err = String;
     fn from_str(text: &str) -> Result<CommandText, String> {
-        if let Some(names) = text.strip_prefix("config(").and_then(|rest| rest.strip_suffix(')')) {
+        if let Some(names) = text.strip_circumfix("config(", ')') {
             let names: Vec<String> = names.split(',').map(str::to_string).collect();
             names.iter().try_for_each(|name| check_name(name))?;
             return Ok(CommandText::Config(names));
         }
-        if !has_no_boundary(text.strip_prefix("get ").unwrap_or(text)) {
+        if !has_no_boundary(text.trim_prefix("get ")) {
             return Err(format!("\"{text}\" is not a valid command: expected {FORMS}"));
         }
         let operation = text

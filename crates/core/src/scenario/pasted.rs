@@ -116,7 +116,8 @@ fn heading(text: &str, line: u32) -> Option<Skipped> {
     while words.next_if(is_label).is_some() {}
 
     let indexes: Vec<u64> = words.map(|it| it.parse().ok()).collect::<Option<_>>()?;
-    let counts_upward = indexes.windows(2).all(|it| it[0].checked_add(1) == Some(it[1]));
+    let counts_upward =
+        indexes.array_windows().all(|[one, next]| one.checked_add(1) == Some(*next));
     counts_upward.then(|| Skipped { line, first_index: indexes.first().copied() })
 }
 

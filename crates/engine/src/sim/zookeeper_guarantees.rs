@@ -243,7 +243,7 @@ mod tests {
         assert_eq!(broken_by(&[X1, X2], &calls), None);
         let calls: Vec<CallRecord> = calls.iter().map(|text| call(text)).collect();
         let verdict = super::super::linearize::check(&calls, 1_000);
-        assert!(matches!(verdict, super::super::linearize::Verdict::Broken { .. }));
+        std::assert_matches!(verdict, super::super::linearize::Verdict::Broken { .. });
     }
 
     #[test]

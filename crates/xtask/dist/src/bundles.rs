@@ -17,7 +17,7 @@ pub const SCENARIOS: &str = "scenarios";
 
 /// The name of a part's file, and of the part in the list of first screens.
 pub fn short_name(part: &str) -> &str {
-    part.strip_suffix("_after_scenarios").unwrap_or(part)
+    part.trim_suffix("_after_scenarios")
 }
 
 /// Writes every file with `write`, which returns its name in `dist/`, and makes the script that loads them; it imports

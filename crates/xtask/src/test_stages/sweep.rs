@@ -135,7 +135,7 @@ impl Batch<'_> {
         drop(command);
         let mut output = Vec::new();
         reader.read_to_end(&mut output)?;
-        Ok((process.wait()?.success(), String::from_utf8_lossy(&output).into_owned()))
+        Ok((process.wait()?.success(), String::from_utf8_lossy_owned(output)))
     }
 
     fn repeat_command(&self, name: &str) -> String {

@@ -295,9 +295,9 @@ impl Playback {
     pub fn toggle(&mut self, run: &mut LabRun) {
         self.transition = None;
         if self.is_replaying() && !self.is_playing {
-            self.is_replay_paused = !self.is_replay_paused;
+            self.is_replay_paused.toggle();
         } else {
-            self.is_playing = !self.is_playing;
+            self.is_playing.toggle();
             self.replay = None;
         }
         self.follow(run);

@@ -34,10 +34,7 @@ fn a_clicker_goes_from_headline_to_headline() {
         lab.apply(UiAction::Headline(true));
         seen.push((lab.run.step(), lab.run.shown.scene.headline.clone()));
     }
-    assert!(
-        seen.windows(2).all(|pair| pair[0].0 < pair[1].0 && pair[0].1 != pair[1].1),
-        "{seen:?}"
-    );
+    assert!(seen.array_windows().all(|[one, next]| one.0 < next.0 && one.1 != next.1), "{seen:?}");
     while let Some(there) = seen.pop() {
         assert_eq!((lab.run.step(), lab.run.shown.scene.headline.clone()), there);
         lab.apply(UiAction::Headline(false));
@@ -166,7 +163,10 @@ fn simultaneous_steps_are_played_one_by_one() {
             seen.push(lab.run.step());
         }
     }
-    assert!(seen.len() > 5 && seen.windows(2).all(|pair| pair[1] == pair[0] + 1), "{seen:?}");
+    assert!(
+        seen.len() > 5 && seen.array_windows().all(|[one, next]| *next == *one + 1),
+        "{seen:?}"
+    );
     assert!(seen.len() < 20, "{} steps in five seconds", seen.len());
 }
 

@@ -245,7 +245,7 @@ fn shows(id: &str, run: &Run) -> bool {
             let stamp = |at: &World| text(at, node, "timestamp") + &text(at, node, "register");
             let stamps =
                 Vec::from_iter(run.worlds.iter().map(|at| at.status(node).map(|_| stamp(at))));
-            stamps.windows(2).any(|it| it[1].is_some() && is_older(&it[1], &it[0]))
+            stamps.array_windows().any(|[one, next]| next.is_some() && is_older(next, one))
         }),
         ["write-back"] => run.states().any(|(at, node)| {
             let is_reading = at

@@ -105,8 +105,9 @@ impl<'t> Visitor<'t> for Places<'t> {
     fn visit_map<M: MapAccess<'t>>(self, mut map: M) -> Result<Self::Value, M::Error> {
         let mut places = Vec::new();
         while let Some((name, value)) = map.next_entry::<String, &RawValue>()? {
-            let start = value.get().as_ptr().addr() - self.0.as_ptr().addr();
-            places.push((intern(&name), start..start + value.get().len()));
+            places.extend(
+                self.0.substr_range(value.get()).map(|place| (intern(&name), place.into())),
+            );
         }
         Ok(places)
     }

@@ -176,7 +176,8 @@ mod tests {
         let path = Vec::from_iter((-40..=40).map(|x| room.slide(square(10 * x, 80)).unwrap()));
         assert_eq!([path[0], path[40]], [Point::new(-400, 80), Point::new(0, 250)]);
         assert!(
-            path.windows(2).all(|it| length(it[1].x.0 - it[0].x.0, it[1].y.0 - it[0].y.0) < 40)
+            path.array_windows()
+                .all(|[one, next]| length(next.x.0 - one.x.0, next.y.0 - one.y.0) < 40)
         );
     }
 }

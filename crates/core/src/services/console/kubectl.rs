@@ -195,7 +195,7 @@ fn command_in(operation: &Operation) -> Option<&Command> {
 }
 
 fn kind_named(word: &str) -> Option<Kind> {
-    let word = word.strip_suffix(".apps").unwrap_or(word);
+    let word = word.trim_suffix(".apps");
     let is_named = |(plural, short): &(&str, &str)| {
         [*plural, &plural[..plural.len() - 1], *short].contains(&word)
     };

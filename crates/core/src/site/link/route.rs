@@ -107,7 +107,7 @@ impl Route {
     /// Reads the fragment of an address, with or without its `#`.
     pub fn parse(fragment: &str) -> Route {
         let fragment = &*repaired(fragment);
-        let path = fragment.strip_prefix('#').unwrap_or(fragment);
+        let path = fragment.trim_prefix('#');
         let (path, query) = path.split_once('?').unwrap_or((path, ""));
         let parts: Vec<&str> = path.split('/').filter(|part| !part.is_empty()).collect();
         match parts[..] {

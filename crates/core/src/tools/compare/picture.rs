@@ -368,7 +368,7 @@ mod tests {
             let spans = leader_spans(run, comparison.end);
             assert_eq!(spans.first().map(|span| span.from), Some(Micros::ZERO));
             assert_eq!(spans.last().map(|span| span.to), Some(comparison.end));
-            assert!(spans.windows(2).all(|pair| pair[0].to == pair[1].from));
+            assert!(spans.array_windows().all(|[one, next]| one.to == next.from));
             let leaders: Vec<Option<usize>> = spans.iter().map(|span| span.leader).collect();
             assert_eq!(leaders, [None, Some(0), None, Some(1)], "{}", run.title);
         }

@@ -53,7 +53,7 @@ fn an_impossible_log_is_marked_with_its_reason() {
 #[test]
 fn an_unmet_expectation_is_a_warning() {
     let problems = check::scenario("cluster raft 3\nexpect leader = A");
-    assert!(matches!(&problems[..], [only] if only.line == 2 && !is_error(only)), "{problems:?}");
+    std::assert_matches!(&problems[..], [only] if only.line == 2 && !is_error(only), "{problems:?}");
 }
 
 #[test]
@@ -173,7 +173,7 @@ fn the_language_ends_where_the_code_begins() {
 #[test]
 fn a_check_that_can_never_fail_is_a_warning_unless_the_text_has_errors() {
     let text = "cluster raft 3\nnever A.log[0] = 1";
-    assert!(matches!(&check::scenario(text)[..], [only] if only.line == 2 && !is_error(only)));
+    std::assert_matches!(&check::scenario(text)[..], [only] if only.line == 2 && !is_error(only));
     assert_eq!(check::scenario(&format!("{text}\ncrsh A")).len(), 1);
 }
 

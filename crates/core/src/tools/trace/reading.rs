@@ -26,7 +26,7 @@ const HEADER: &str =
 
 /// True if a file that begins with these bytes can only be meant as a trace.
 pub fn is_trace(start: &[u8]) -> bool {
-    let text = start.strip_prefix(BYTE_ORDER_MARK).unwrap_or(start).trim_ascii_start();
+    let text = start.trim_prefix(BYTE_ORDER_MARK).trim_ascii_start();
     start.starts_with(GZIP)
         || (text.starts_with(b"{") && text.windows(7).any(|it| it == b"\"trace\""))
 }
@@ -65,7 +65,7 @@ pub fn read(
             ));
         }
 
-        let text = bytes.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&bytes).trim_ascii();
+        let text = bytes.trim_prefix(BYTE_ORDER_MARK).trim_ascii();
         if !text.is_empty()
             && let Err(why) = reader.add(number, text)
         {

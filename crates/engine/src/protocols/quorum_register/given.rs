@@ -43,7 +43,7 @@ pub(super) fn set_variable(
         Some("") => set_timestamp(disk, cluster, &disk.last_key.clone(), word),
         Some(key) => set_timestamp(disk, cluster, key, word),
         None if name == "stored" => Err(format!("stored needs a key: {FORM}")),
-        None => set_value(disk, name.strip_prefix("stored.").unwrap_or(name), word),
+        None => set_value(disk, name.trim_prefix("stored."), word),
     }
 }
 

@@ -112,7 +112,7 @@ fn a_stopped_search_ignores_a_late_report() {
         let mut lab = lab(THREE);
         pick(&mut lab, "next-leader:S2");
         let report = work(&lab);
-        assert!(matches!(report.answer(0), Answer::Yes(_)));
+        std::assert_matches!(report.answer(0), Answer::Yes(_));
         send(&mut lab, stop);
         lab.hear_report(report);
         assert_eq!(search(&lab).headline(), "The search did not finish");

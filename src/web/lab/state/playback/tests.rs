@@ -180,7 +180,10 @@ fn a_round_of_heartbeats_takes_about_a_second_and_all_of_it_is_drawn() {
         let mut viewer = Viewer::new(&text);
         viewer.watch(13.0);
         let numbers: Vec<u64> = viewer.messages.keys().copied().collect();
-        assert!(numbers.windows(2).all(|pair| pair[0] + 1 == pair[1]), "{protocol}: {numbers:?}");
+        assert!(
+            numbers.array_windows().all(|[one, next]| *one + 1 == *next),
+            "{protocol}: {numbers:?}"
+        );
         assert!((80..=88).contains(&numbers.len()), "{protocol}: {}", numbers.len());
         assert_eq!(viewer.captions.0.len(), 1, "{protocol}: {:?}", viewer.captions);
     }

@@ -101,8 +101,7 @@ fn state_in(text: &str) -> Option<Range<usize>> {
         state: &'a RawValue,
     }
     let state = serde_json::from_str::<WithState>(text).ok()?.state.get();
-    let start = state.as_ptr().addr() - text.as_ptr().addr();
-    Some(start..start + state.len())
+    text.substr_range(state).map(Into::into)
 }
 
 /// The place and the value of a `state` that is a number.

@@ -91,7 +91,7 @@ impl<'a> Board<'a> {
         marks.retain(|x| (bar.from..=bar.to).contains(x));
         marks.sort_unstable();
 
-        let mut stops = marks.windows(2).map(|pair| pair[0].midpoint(pair[1]));
+        let mut stops = marks.array_windows().map(|[one, next]| one.midpoint(*next));
         let next = if is_forward { stops.find(|x| *x > here) } else { stops.rfind(|x| *x < here) };
         self.place(dots, call, self.left + next.unwrap_or(here));
     }

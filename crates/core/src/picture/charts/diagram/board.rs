@@ -78,8 +78,8 @@ impl Board {
     pub fn arrow(&mut self, points: &[(i32, i32)], look: Look) {
         let mut data = format!("M{} {}", points[0].0, points[0].1);
         let mut heading = (0, 0);
-        for leg in points.windows(2) {
-            let ((x, y), (to_x, to_y)) = (leg[0], leg[1]);
+        for [one, next] in points.array_windows() {
+            let ((x, y), (to_x, to_y)) = (*one, *next);
             let (dx, dy) = ((to_x - x).signum() * BEND, (to_y - y).signum() * BEND);
             if heading != (0, 0) {
                 data +=

@@ -249,7 +249,8 @@ impl<'s> Plan<'s> {
             [(&self.left, left, x, 1), (&self.acceptors, right, self.network.right - reach, -1)];
         for (nodes, heights, x, inward) in columns {
             // Nodes that would touch each other stand in a zigzag.
-            let is_tight = heights.windows(2).any(|pair| pair[1] - pair[0] < 2 * self.radius);
+            let is_tight =
+                heights.array_windows().any(|[one, next]| *next - *one < 2 * self.radius);
             let aside = if is_tight { 2 * reach } else { 0 };
             for (row, (node, y)) in nodes.iter().zip(heights).enumerate() {
                 layout.places[*node] = Point::new(x + inward * aside * count(row % 2), y);

@@ -29,7 +29,7 @@ pub(crate) enum Source<'w> {
 
 impl<'w> Source<'w> {
     pub fn parse(words: &'w str) -> Source<'w> {
-        let key = words.strip_prefix("state[").and_then(|it| it.strip_suffix(']'));
+        let key = words.strip_circumfix("state[", ']');
         match words.split_once('.') {
             _ if key.is_some() || words == "values" => Source::State(key),
             _ if words == "timeouts" => Source::Timeouts,

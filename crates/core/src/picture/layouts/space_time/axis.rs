@@ -30,7 +30,7 @@ impl Axis {
         let times: Vec<Micros> = space_time.steps.iter().map(|event| event.time).collect();
         let first = space_time.steps.first().map_or(1, |event| event.step);
         let gaps: Vec<u64> =
-            times.windows(2).map(|pair| pair[1].saturating_sub(pair[0]).0).collect();
+            times.array_windows().map(|[one, next]| next.saturating_sub(*one).0).collect();
         let mut sorted: Vec<u64> = gaps.iter().copied().filter(|gap| *gap > 0).collect();
         sort_by_number(&mut sorted, |gap| *gap);
         // Most gaps are within one exchange of messages. A much longer gap is an idle period.

@@ -133,7 +133,7 @@ fn the_parts_of_the_band_tile_the_line() {
         (stretches[0].first, stretches[stretches.len() - 1].until),
         (0, session.last_step() + 1)
     );
-    assert!(stretches.windows(2).all(|pair| pair[0].until == pair[1].first));
+    assert!(stretches.array_windows().all(|[one, next]| one.until == next.first));
 }
 
 #[test]
@@ -208,7 +208,7 @@ fn the_bar_keeps_its_height_and_no_icon_covers_a_label_or_another_icon() {
         assert!(taken.len() >= 2, "{taken:?} at {width}");
         taken.extend(labels(&timeline, "band"));
         taken.sort_unstable();
-        assert!(taken.windows(2).all(|it| it[0].1 <= it[1].0), "{taken:?} at {width}");
+        assert!(taken.array_windows().all(|[one, next]| one.1 <= next.0), "{taken:?} at {width}");
     }
 }
 

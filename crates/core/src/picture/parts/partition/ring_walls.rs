@@ -107,8 +107,8 @@ fn corners(places: &[Point], run: Range<usize>, sides: usize, reach: i32) -> Vec
 fn zigzag(corners: &[Point]) -> Vec<Point> {
     let mut points = Vec::new();
     let mut swing = SWING;
-    for pair in corners.windows(2) {
-        let (from, to) = (pair[0], pair[1]);
+    for [one, next] in corners.array_windows() {
+        let (from, to) = (*one, *next);
         let whole = distance(from, to);
         let strokes = (whole / STROKE).max(1);
         let aside = Point::new(to.y.0 - from.y.0, from.x.0 - to.x.0);

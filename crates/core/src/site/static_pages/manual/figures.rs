@@ -11,7 +11,7 @@ pub fn start_tag(events: &[Event], image: usize) -> Option<String> {
     let [before @ .., Event::End(TagEnd::CodeBlock), _] = &events[..image] else { return None };
     let start = before.iter().rposition(|it| matches!(it, Event::Start(Tag::CodeBlock(_))))?;
     let block = plain_text(&before[start..], TagEnd::CodeBlock);
-    let text = block.strip_prefix("```quorarium\n")?.strip_suffix("```\n")?;
+    let text = block.strip_circumfix("```quorarium\n", "```\n")?;
 
     let scenario = parse(text).ok()?;
     let address = Link::packed(text).query().address(scenario.protocols().first()?);

@@ -152,8 +152,7 @@ fn a_problem_is_shown_at_its_row_until_it_is_fixed() {
     let mut grid = self::grid("cluster multi-paxos 3\nset commit-quorum 3");
     grid.remove_row(0);
     grid.open();
-    assert!(
-        matches!(&grid.problem, Some(it) if it.row.is_none() && it.message.contains("set commit-quorum 3"))
+    std::assert_matches!(&grid.problem, Some(it) if it.row.is_none() && it.message.contains("set commit-quorum 3")
     );
 }
 

@@ -130,7 +130,7 @@ impl Event {
 /// A text's first word and what follows it, without the brackets in `inv(write(x, 1))`.
 fn split_word(text: &str) -> (&str, &str) {
     let (word, rest) = text.split_at(text.find([' ', '\t', ':', ',', '(']).unwrap_or(text.len()));
-    let inner = rest.strip_prefix('(').and_then(|it| it.strip_suffix(')'));
+    let inner = rest.strip_circumfix('(', ')');
     (word, inner.unwrap_or(rest).trim_start_matches([' ', '\t', ':', ',']))
 }
 

@@ -213,7 +213,7 @@ fn is_key(word: &str) -> bool {
 fn words(text: &str) -> Option<Vec<&str>> {
     let is_separator = |it: char| it.is_whitespace() || "()[],:=→⇒←\"'“”‘’".contains(it);
     let is_word = |word: &&str| {
-        let mut parts = word.strip_prefix('-').unwrap_or(word).split(['_', '.']);
+        let mut parts = word.trim_prefix('-').split(['_', '.']);
         *word == ASKED
             || parts.all(|part| {
                 !part.is_empty() && part.chars().all(|it| it.is_alphanumeric() || "⊥∅".contains(it))

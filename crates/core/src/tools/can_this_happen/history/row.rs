@@ -122,7 +122,7 @@ fn bars(line: u32, text: &str, strokes: &[(u32, u64)]) -> Result<Vec<Call<String
     let mut pieces = text.split('|');
     let client = match pieces.next().unwrap_or_default().trim() {
         "" => format!("line {line}"),
-        name => client(name.strip_suffix(':').unwrap_or(name)).ok_or_else(|| {
+        name => client(name.trim_suffix(':')).ok_or_else(|| {
             Diagnostic::at(
                 0,
                 "only a client's name can come before the first bar, as in `c1: |--Wx1--|`",

@@ -244,7 +244,7 @@ fn odd_text_is_no_question() {
     for text in
         ["", "?", "'s", "a", "down", "without", "ünï's çödé ←", "99999999999999999999999th entry"]
     {
-        assert!(matches!(read(text, &topics), Reading::Unclear(_)), "{text}");
+        std::assert_matches!(read(text, &topics), Reading::Unclear(_), "{text}");
         assert!(!List::filtered(text, &topics).offers.is_empty(), "{text}");
     }
 }

@@ -187,5 +187,5 @@ fn a_condition_that_the_search_cannot_decide_is_an_error() {
     }
     // This mistake shows only once there is a leader.
     let report = finish(reach(THREE, &["leader.state.x = 1"], bounds([4, 1, 0, 0, 0, 0])).unwrap());
-    assert!(matches!(report.answer(0), Answer::Failed(_)), "{report:?}");
+    std::assert_matches!(report.answer(0), Answer::Failed(_), "{report:?}");
 }

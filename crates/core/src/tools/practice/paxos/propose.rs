@@ -99,7 +99,7 @@ fn draft(random: &mut Random, theme: Theme) -> Result<Option<State>, String> {
     let reach: Vec<usize> = (0..attempts).map(|_| random.within(1..=most)).collect();
     let past = Past::new(random, acceptors, &values, &reach)?;
     let all: Vec<usize> = (0..acceptors).collect();
-    let is_varied = past.reports(&all).windows(2).any(|pair| pair[0].value != pair[1].value);
+    let is_varied = past.reports(&all).array_windows().any(|[one, next]| one.value != next.value);
     let has_trap = past.majorities(random).iter().any(|set| outnumbers_highest(&past, set));
     if !is_varied || (theme == Theme::Outnumbered && !has_trap) {
         return Ok(None);

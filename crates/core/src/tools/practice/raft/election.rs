@@ -65,7 +65,7 @@ fn draft(random: &mut Random) -> Result<Cluster, String> {
         let mut ends: Vec<_> = cluster.running().map(|it| end(&cluster.logs[it])).collect();
         ends.sort_unstable();
         ends.dedup();
-        let has_longer_older_log = ends.windows(2).any(|pair| pair[0].1 > pair[1].1);
+        let has_longer_older_log = ends.array_windows().any(|[one, next]| one.1 > next.1);
         let is_varied = ends.len() + usize::from(has_twins) == SERVERS - crashes;
         (fits && is_varied && has_longer_older_log).then_some(cluster)
     })

@@ -73,7 +73,9 @@ fn turns<'t>(end: &Ending, rounds: &[&'t Call]) -> Vec<Vec<&'t Call>> {
     turns.retain(|calls| match calls[calls.len() - 1] {
         last if is_accepted(last) => go_on(end, calls),
         // Every new leader rightly begins at the end of its log.
-        last if is_rejected(last) && calls.windows(2).all(|pair| pair[0].term != pair[1].term) => {
+        last if is_rejected(last)
+            && calls.array_windows().all(|[one, next]| one.term != next.term) =>
+        {
             false
         }
         last => {

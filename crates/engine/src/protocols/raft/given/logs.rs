@@ -49,12 +49,10 @@ fn parse_entry(word: &str, cluster: &Cluster) -> Result<Entry, String> {
             (word, Operation::Unstated)
         }
         None => return Err(wrong()),
-        Some((term, command)) => {
-            match command.strip_prefix("config(").and_then(|rest| rest.strip_suffix(')')) {
-                Some(members) => (term, Operation::Config(Configuration::parse(members, cluster)?)),
-                None => (term, command.parse().map_err(|_| wrong())?),
-            }
-        }
+        Some((term, command)) => match command.strip_circumfix("config(", ')') {
+            Some(members) => (term, Operation::Config(Configuration::parse(members, cluster)?)),
+            None => (term, command.parse().map_err(|_| wrong())?),
+        },
     };
     Ok(Entry { term: parse_counter(term, "term")?, command: Command::new(operation, None) })
 }

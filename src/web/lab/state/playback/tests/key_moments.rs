@@ -103,7 +103,7 @@ fn replies_are_counted_one_at_a_time() {
     let counts =
         viewer.tallies.0.iter().filter_map(|(it, ms)| Some((it.as_ref()?.known.len(), *ms)));
     let counts: Vec<_> = counts.collect();
-    assert!(matches!(counts[..], [(1, _), (2, 330.0..), (3, 2_500.0..)]), "{counts:?}");
+    std::assert_matches!(counts[..], [(1, _), (2, 330.0..), (3, 2_500.0..)], "{counts:?}");
 }
 
 #[test]
