@@ -8,6 +8,7 @@ mod choices;
 pub(crate) mod commands;
 #[cfg(target_arch = "wasm32")]
 mod lessons;
+#[cfg(target_arch = "wasm32")]
 mod tasks;
 
 pub use choices::{EventFilter, Panel, Sheet, Spacing};
@@ -15,6 +16,7 @@ pub use choices::{EventFilter, Panel, Sheet, Spacing};
 pub(crate) use commands::Commands;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use lessons::LessonCommand;
+#[cfg(target_arch = "wasm32")]
 pub(crate) use tasks::CommonTask;
 
 use super::pace::Speed;

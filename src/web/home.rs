@@ -12,7 +12,7 @@ use super::player::header::header;
 use super::player::page::Page;
 use super::player::{Playable, Remote, bare, built_around, player};
 use super::start_cluster::Announcer;
-use super::widgets::icon::{self, icon};
+use super::widgets::icon::icon;
 use super::widgets::root::Root;
 use super::widgets::shell::lost;
 use super::widgets::transport::labeled_play_button;

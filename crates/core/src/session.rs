@@ -88,7 +88,7 @@ pub struct Session {
     /// The nodes' code or their recording, which ends every exported scenario.
     pub(super) section: Option<Section>,
     /// Set if that section is a recording.
-    pub(crate) replay: Option<Replay>,
+    replay: Option<Replay>,
     /// The reason why no run can lead to the given state.
     impossible_start: Option<Diagnostic>,
     /// The author's display names and groups.

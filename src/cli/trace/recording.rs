@@ -40,7 +40,7 @@ pub fn record(
     let here = env::current_dir().map_err(|error| Failure::of_path(Path::new("."), error))?;
     let overlay = Overlay::of(&here).map_err(Failure::invalid)?;
     let scratch = temporary_folder("overlay")?;
-    let mut variables = install(&overlay, &scratch.0)?;
+    let mut variables = install(&overlay, scratch.path())?;
 
     // The terminal sends Ctrl+C to the tests too. This program outlives the first one, to check what they have recorded.
     let is_interrupted = Arc::default();
@@ -65,7 +65,7 @@ pub fn record(
         None => temporary_folder("traces")?.keep(),
     };
     variables.push(("QUORARIUM_TRACE_FOLDER", folder.clone().into()));
-    variables.extend(go_reports::variables(&scratch.0));
+    variables.extend(go_reports::variables(scratch.path()));
     let earlier = traces_in(&folder);
     let mut tests = Command::new(program);
     if keeps_stdout {
@@ -79,14 +79,14 @@ pub fn record(
         await_servers(&traces);
     }
 
-    let races = go_reports::withheld_races(&scratch.0);
+    let races = go_reports::withheld_races(scratch.path());
     if !keeps_stdout {
         write(&races);
     } else if !races.is_empty() {
         warn(races.trim_end());
     }
     if let Err(error) =
-        go_reports::complete_traces(&scratch.0, is_interrupted.load(Ordering::SeqCst))
+        go_reports::complete_traces(scratch.path(), is_interrupted.load(Ordering::SeqCst))
     {
         warn(format!("a trace in {} may lack its result: {error}", folder.display()));
     }

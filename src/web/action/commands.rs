@@ -1,5 +1,6 @@
 //! The macro with which a page defines its own commands, so that its buttons and its handler use the same type.
 
+#[cfg(any(test, target_arch = "wasm32"))]
 use super::UiAction;
 
 /// The prefixes of all commands.

@@ -3,7 +3,7 @@
 use super::commands::commands;
 
 commands! {
-    /// A command that both the lab and the player carry out.
+    /// A command that the player carries out.
     pub(crate) enum CommonTask: "task" {
         CopyLink = "copy link",
         /// Saves the run as a file.

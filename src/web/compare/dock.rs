@@ -2,7 +2,7 @@
 
 use super::page::{Command, ComparePage};
 use crate::web::icons;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use crate::web::widgets::number_field::NumberField;
 use crate::web::widgets::svg::image;
 use quorarium_core::picture::Frame;

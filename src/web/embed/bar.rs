@@ -3,7 +3,7 @@
 use super::mailbox::FrameCommand;
 use super::options::{Controls, Options, Panel};
 use crate::web::icons;
-use crate::web::widgets::icon::{self, brand, icon};
+use crate::web::widgets::icon::{brand, icon};
 use crate::web::widgets::transport::{button, play_button, step_button};
 use quorarium_engine::translation::tr;
 use yew::prelude::*;

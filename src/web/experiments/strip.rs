@@ -1,7 +1,7 @@
 //! The strip above the plots, which shows the run selected in the first plot and can play its write in slow motion.
 
 use super::figure::{Figure, Message};
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use crate::web::widgets::svg::image;
 use crate::web::{browser, icons};
 use gloo_render::AnimationFrame;

@@ -10,7 +10,7 @@ use crate::web::pace::{Pace, Speed};
 use crate::web::player::address::Snapshot;
 use crate::web::player::header::Toolbar;
 use crate::web::player::{Caption, Handle, Playable, Playhead, Remote, unhandled};
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use crate::web::widgets::measured::Measured;
 use crate::web::widgets::still_buttons::Stills;
 use crate::web::widgets::svg::image;

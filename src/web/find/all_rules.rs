@@ -9,7 +9,7 @@ use crate::web::player::address::Snapshot;
 use crate::web::player::header::Toolbar;
 use crate::web::player::{Caption, Handle, Playable, Remote, unhandled};
 use crate::web::widgets::buttons::button;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use crate::web::widgets::still_buttons::Stills;
 use quorarium_core::picture::markup::stylesheet::{Theme, stylesheet};
 use quorarium_core::picture::stills::still::WIDTH;

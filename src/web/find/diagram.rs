@@ -2,7 +2,7 @@
 
 use super::one_rule::Command;
 use crate::web::icons;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use crate::web::widgets::measured::Measured;
 use crate::web::widgets::svg::image;
 use quorarium_core::picture::Frame;

@@ -9,7 +9,7 @@ use crate::web::pace::Pace;
 use crate::web::player::address::Snapshot;
 use crate::web::player::header::{Toolbar, view_tab, views};
 use crate::web::player::{Caption, Handle, Playable, Playhead, Remote, unhandled};
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use crate::web::widgets::map_links::{to_lesson, without_rule};
 use crate::web::widgets::measured::Measured;
 use crate::web::widgets::still_buttons::Stills;

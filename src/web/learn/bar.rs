@@ -3,7 +3,7 @@
 use super::part::{LessonPart, RunState};
 use crate::web::action::LessonCommand;
 use crate::web::icons;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use quorarium_core::lesson::passage::Kind;
 use quorarium_engine::translation::tr;
 use yew::prelude::*;

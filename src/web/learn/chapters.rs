@@ -3,7 +3,7 @@
 use super::course::OURS;
 use crate::web::browser::{self, location};
 use crate::web::icons;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use quorarium_core::lesson::course::{COURSE, CoursePart, Entry, is_core};
 use quorarium_core::lesson::progress::Progress;
 use quorarium_core::lesson::progress::onward::Onward;

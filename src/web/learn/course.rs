@@ -4,7 +4,7 @@ use super::ending::ending;
 use super::{onward, paths, storage};
 use crate::web::icons;
 use crate::web::storage::progress;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use quorarium_core::lesson::course::{ABOUT, Listed, Outline, lessons};
 use quorarium_core::lesson::path::{LearningPath, minutes};
 use quorarium_core::lesson::progress::Progress;

@@ -4,7 +4,7 @@ use super::part::{LessonPart, RunState};
 use crate::web::action::LessonCommand;
 use crate::web::icons;
 use crate::web::lab::view::named_nodes::with_marks;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use quorarium_core::lesson::passage::Passage;
 use quorarium_core::lesson::player::{Goal, Setback};
 use quorarium_core::lesson::prose::filled;

@@ -24,7 +24,7 @@ use crate::web::player::header::header;
 use crate::web::player::page::{Destination, Page};
 use crate::web::player::presenter::NewPresenter;
 use crate::web::player::{Playable, built_around, player};
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use crate::web::widgets::root::Root;
 use crate::web::widgets::transport::play_button;
 use glide::Glide;

@@ -4,7 +4,7 @@ use super::chapters::{chapters, core_mark};
 use super::course::OURS;
 use super::{onward, paths, storage};
 use crate::web::storage::progress;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use crate::web::{browser, icons};
 use quorarium_core::lesson::course::{CHALLENGES, Challenge, Listed, Overview, listed};
 use quorarium_core::lesson::path::LearningPath;

@@ -8,7 +8,7 @@ use crate::web::icons;
 use crate::web::lab::view::named_nodes::with_marks;
 use crate::web::lab::view::what_if::notes;
 use crate::web::language::authored;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use quorarium_core::lesson::Block;
 use quorarium_core::lesson::passage::{Kind, Passage};
 use quorarium_core::lesson::player::ShownBlock;

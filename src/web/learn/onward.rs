@@ -4,7 +4,7 @@ use super::course::OURS;
 use super::storage;
 use crate::web::icons;
 use crate::web::storage::progress;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use quorarium_core::lesson::course::listed;
 use quorarium_core::lesson::path::LearningPath;
 use quorarium_core::lesson::progress::onward::Onward;

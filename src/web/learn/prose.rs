@@ -4,7 +4,7 @@ use super::part::LessonPart;
 use crate::web::action::{LessonCommand, UiAction};
 use crate::web::icons;
 use crate::web::language::{authored, present};
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use quorarium_core::catalog::find_protocol;
 use quorarium_core::lesson::course::headword;
 use quorarium_core::lesson::exercise::links::exercise_address;

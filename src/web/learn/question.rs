@@ -3,7 +3,7 @@
 use super::part::LessonPart;
 use crate::web::action::LessonCommand;
 use crate::web::icons;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use quorarium_core::lesson::Choice;
 use quorarium_core::lesson::passage::Kind;
 use quorarium_core::lesson::player::{Outcome, Question, ShownBlock};

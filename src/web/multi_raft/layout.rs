@@ -11,7 +11,7 @@ use crate::web::player::header::{
 };
 use crate::web::widgets::buttons::button;
 use crate::web::widgets::field::unsent;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use crate::web::widgets::memo::{Memo, memo};
 use crate::web::widgets::svg::image;
 use quorarium_core::picture::Frame;

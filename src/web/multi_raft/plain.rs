@@ -5,7 +5,7 @@ use super::page::MultiRaftPage;
 use crate::web::action::UiAction;
 use crate::web::lab::view::pinning::{self, Anchor};
 use crate::web::lab::view::tags::{self, Tag};
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use crate::web::widgets::measured::Measured;
 use crate::web::widgets::memo::memo;
 use crate::web::widgets::svg::Picture;

@@ -2,7 +2,7 @@
 
 use crate::web::action::Sheet;
 use crate::web::browser::location;
-use crate::web::widgets::icon::{self, brand, icon};
+use crate::web::widgets::icon::{brand, icon};
 use crate::web::widgets::transport::button;
 use crate::web::{icons, language};
 use quorarium_core::lesson::course::challenged_in;

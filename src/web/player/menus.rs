@@ -4,7 +4,7 @@ use crate::web::action::Sheet;
 use crate::web::browser::{self, location};
 use crate::web::site::{self, Entry};
 use crate::web::widgets::dialog::{item, linked_item};
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use crate::web::{icons, language};
 use quorarium_core::site::link::route::Route;
 use quorarium_core::site::reference_pages::REFERENCE;

@@ -4,7 +4,7 @@ use super::attempt::Attempt;
 use super::figures::{Logs, figure, message};
 use super::page::Command;
 use crate::web::icons;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use crate::web::widgets::measured::Measured;
 use quorarium_core::explain::sources::source_name;
 use quorarium_core::tools::practice::problem::{Figure, LogRow, Problem, Subquestion};

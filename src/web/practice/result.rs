@@ -3,7 +3,7 @@
 use super::page::{Command, Place, Practice, minute, planner};
 use super::record::{GOAL, Outcome};
 use crate::web::icons;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use quorarium_core::lesson::course::lessons;
 use quorarium_core::tools::practice::problem::Problem;
 use quorarium_engine::translation::{lookup, tr};

@@ -4,7 +4,7 @@ use super::page::{Command, Practice};
 use super::record::GOAL;
 use super::visit::{Visit, missed};
 use crate::web::icons;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use quorarium_core::tools::practice::{Family, Group, families};
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;

@@ -3,7 +3,7 @@
 use super::command::Command;
 use super::presentation::Presentation;
 use crate::web::icons;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use crate::web::widgets::transport::{button, play_button};
 use quorarium_engine::translation::tr;
 use yew::prelude::*;

@@ -100,7 +100,6 @@ pub fn items(section: &str) -> Vec<Item> {
                 }
             }
         }
-        _ => {}
     }
     all
 }

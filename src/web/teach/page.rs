@@ -8,7 +8,7 @@ use crate::web::browser::{self, location};
 use crate::web::pages::Draw;
 use crate::web::player::{Playable, Remote, player};
 use crate::web::present::presenting;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use crate::web::{icons, site};
 use quorarium_core::assets::live::style_sheets;
 use quorarium_core::lesson::course::{COURSE, CoursePart, Entry};

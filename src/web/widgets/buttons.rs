@@ -1,6 +1,6 @@
 //! The buttons and the links that several pages draw in the same way.
 
-use super::icon::{self, icon};
+use super::icon::icon;
 use crate::web::icons;
 use quorarium_engine::translation::tr;
 use yew::prelude::*;

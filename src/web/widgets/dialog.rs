@@ -1,7 +1,7 @@
 //! Dialogs and notices that lie over a page, and how the keyboard focus enters and leaves them.
 
 use super::buttons::close_button;
-use super::icon::{self, icon};
+use super::icon::icon;
 use crate::web::action::Sheet;
 use crate::web::{browser, icons};
 use quorarium_core::assets::live::style_sheets;

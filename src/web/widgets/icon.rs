@@ -1,11 +1,12 @@
 //! Draws icons. They stand beside words, or in a button that has a name.
 
+use crate::web::icons;
 use yew::prelude::*;
 
 /// An icon from the commands of its pen, hidden from screen readers.
 pub fn icon(data: &'static str) -> Html {
     html! {
-        <svg class={class(data)} width="18" height="18" viewBox="0 0 24 24" aria-hidden="true">
+        <svg class={icons::class(data)} width="18" height="18" viewBox="0 0 24 24" aria-hidden="true">
             <path d={data} />
         </svg>
     }

@@ -1,6 +1,6 @@
 //! The links that lead from a run to the lesson that teaches it, and from a rule to what happens without it.
 
-use super::icon::{self, icon};
+use super::icon::icon;
 use crate::web::icons;
 use quorarium_core::lesson::course::Entry;
 use quorarium_core::lesson::map::goal_without;

@@ -1,6 +1,6 @@
 //! The list of the texts that are saved in the browser, and the warning that a text could not be saved.
 
-use super::icon::{self, icon};
+use super::icon::icon;
 use crate::web::browser::{files, location};
 use crate::web::icons;
 use crate::web::storage::saved::{Entry, Kind};

@@ -1,6 +1,6 @@
 //! The playback controls. Every page, embed and presentation builds its own from these.
 
-use super::icon::{self, icon};
+use super::icon::icon;
 use crate::web::icons;
 use crate::web::pace::Speed;
 use quorarium_engine::translation::tr;

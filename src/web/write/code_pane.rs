@@ -8,7 +8,7 @@ use crate::web::icons;
 use crate::web::player::Remote;
 use crate::web::widgets::buttons::{button, segment};
 use crate::web::widgets::editor::CodeEditor;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use quorarium_engine::translation::tr;
 use yew::prelude::*;
 

@@ -5,7 +5,7 @@ use super::desk::Desk;
 use super::results::Results;
 use crate::web::icons;
 use crate::web::widgets::buttons::button;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use quorarium_core::lesson::Block;
 use quorarium_core::tools::exercise::report::{LayerReport, Verdict};
 use quorarium_engine::translation::tr;

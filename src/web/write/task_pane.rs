@@ -7,7 +7,7 @@ use super::draft::Record;
 use crate::web::browser::location;
 use crate::web::language::authored;
 use crate::web::storage::LocalStorage;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use crate::web::{icons, site};
 use quorarium_core::lesson::exercise::links::{exercise_address, lesson_address};
 use quorarium_core::lesson::prose::{Inline, LinkTarget, Prose, Text};

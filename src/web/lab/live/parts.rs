@@ -12,7 +12,7 @@ use crate::web::lab::view::timeline::timeline;
 use crate::web::lab::view::turns::Region;
 use crate::web::lab::view::{console, dials, headline, run_views, words};
 use crate::web::widgets::dialog::notice;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use crate::web::widgets::memo::memo;
 use crate::web::widgets::svg::Picture;
 use crate::web::widgets::transport::{Jumps, Speeds, play_button, transport};

@@ -102,7 +102,6 @@ impl LabState {
                 clients.position(|known| known.name == client.to_string()).map(Target::Client)
             }
             Actor::Message(number) => Some(Target::Message(number)),
-            _ => None,
         }
     }
 

@@ -136,7 +136,7 @@ impl Sharing {
             lacks_story_buttons: self.lacks_story_buttons,
             from_lesson: self.from_lesson.take(),
             from: self.from.take(),
-            address: self.address.of_another_history(),
+            address: Address::of_another_history(),
             ..Sharing::default()
         }
     }

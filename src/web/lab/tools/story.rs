@@ -16,7 +16,7 @@ use crate::web::lab::tools::frame::SidePanel;
 use crate::web::player::Handle;
 use crate::web::widgets::buttons::{button, close_button, segment};
 use crate::web::widgets::editor::{Editor, Rejected, Status};
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use crate::web::widgets::saved::{SavedList, unsaved_warning};
 use field::Field;
 use quorarium_core::assets::live::style_sheets;

@@ -4,7 +4,7 @@ use super::offers::Act;
 use super::offers::bubble::{acts, sentence};
 use crate::web::icons;
 use crate::web::lab::state::LabState;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use quorarium_core::picture::layouts::description::Description;
 use quorarium_core::picture::parts::target::Target;
 use quorarium_engine::translation::tr;

@@ -5,7 +5,7 @@ use crate::web::browser::lazy::lazy;
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::console::commands::{self, ConsoleCommand};
 use crate::web::player::Remote;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use crate::web::widgets::memo::{Memo, memo};
 use crate::web::{browser, dom_events, icons};
 use quorarium_core::assets::live::style_sheets;

@@ -5,7 +5,7 @@ use super::pinning::Anchor;
 use super::tags::Tag;
 use crate::web::icons;
 use crate::web::lab::state::LabState;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use quorarium_core::picture::parts::target::Target;
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::translation::tr;

@@ -10,7 +10,7 @@ use crate::web::keys::Key;
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::reader::cues::{Place, Words, position, subject, unbreakable};
 use crate::web::lab::state::reader::moves::{self, Command};
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use crate::web::widgets::map_links::to_lesson;
 use quorarium_core::assets::live::style_sheets;
 use quorarium_core::lesson::course::Entry;

@@ -3,7 +3,7 @@
 use crate::web::icons;
 use crate::web::lab::state::LabState;
 use crate::web::pace::clock;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use quorarium_core::session::InvariantStatus;
 use quorarium_core::session::running::branch_name::shown_name;
 use quorarium_engine::translation::tr;

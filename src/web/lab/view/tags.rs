@@ -3,7 +3,7 @@
 use super::pinning::Anchor;
 use crate::web::icons;
 use crate::web::lab::state::LabState;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use quorarium_core::picture::layouts::description::Description;
 use quorarium_core::picture::layouts::invitation::is_on_links;
 use quorarium_core::picture::parts::target::Target;

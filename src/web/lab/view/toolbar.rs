@@ -6,7 +6,7 @@ use crate::web::lab::state::LabState;
 use crate::web::player::header::{
     Toolbar, branch_button, labeled, menu_button, rules_off_chip, warning_chip,
 };
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use quorarium_core::lesson::course::WITH_CHALLENGES;
 use quorarium_core::scene::Scene;
 use quorarium_core::site::link::route::Route;

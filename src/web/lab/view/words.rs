@@ -2,7 +2,7 @@
 
 use crate::web::icons;
 use crate::web::lab::state::LabState;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use quorarium_core::explain::stall::Stall;
 use quorarium_engine::translation::tr;
 use yew::prelude::*;

@@ -7,7 +7,7 @@ use crate::web::embed::snippets::recipes::Recipe;
 use crate::web::embed::snippets::{Content, Snippet, Tool};
 use crate::web::embed::spec::Spec;
 use crate::web::icons;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use quorarium_engine::translation::tr;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -68,8 +68,8 @@ pub(super) enum Pattern {
 #[derive(Debug, Default)]
 pub(crate) struct Retries {
     /// A timeout of the option that fires most often.
-    pub timeout: Option<Timeout>,
-    pub pattern: Option<Pattern>,
+    pub(super) timeout: Option<Timeout>,
+    pub(super) pattern: Option<Pattern>,
     /// The actions that would end the loss of so many messages.
     losses: Vec<Action>,
     /// The nodes that keep timing out.
@@ -177,7 +177,7 @@ impl Retries {
     }
 
     /// The plans that would end the losses or break the pattern, with the best one first.
-    pub fn plans(&self, world: &World) -> Vec<Vec<Fix>> {
+    pub(super) fn plans(&self, world: &World) -> Vec<Vec<Fix>> {
         let mut plans = self.plans_against_pattern(world);
         if !self.losses.is_empty() {
             plans.insert(0, fix::possible(world, self.losses.iter().cloned()));

@@ -99,7 +99,7 @@ fn outage(change: &Change) -> Option<Finding> {
     let commits = change.records().filter(|(_, record)| record.committed);
     let mut times = vec![change.before.now()];
     times.extend(commits.map(|(_, record)| record.time));
-    let longest = times.array_windows().map(|[one, next]| next - one).max()?;
+    let longest = times.array_windows().map(|&[one, next]| next - one).max()?;
 
     let time = Micros::from_millis(longest.0 / 1_000).in_prose();
     Some(Finding::new(tr!("Nothing was committed for {time}.", time), Weight::Essential))

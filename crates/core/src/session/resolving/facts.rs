@@ -202,7 +202,7 @@ impl<T: Observed> Facts for T {
     }
 
     fn variables(&self) -> &Variables {
-        self.world().protocol().profile().variables
+        &self.world().protocol().profile().variables
     }
 
     fn variable_names(&self) -> Vec<String> {

@@ -5,7 +5,6 @@ use crate::scenario::diagnostic::Diagnostic;
 use crate::text::{self, inert};
 use quorarium_engine::translation::tr;
 use serde::{Deserialize, Serialize};
-use std::fmt::Write;
 
 /// The approximate maximum number of dots in a plot. If there are more runs, they are sampled evenly.
 const DOTS_MAX: usize = 1_000;

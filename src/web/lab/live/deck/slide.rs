@@ -16,7 +16,7 @@ use crate::web::present::command::Command;
 use crate::web::present::notes::NotesUpdate;
 use crate::web::present::presenting;
 use crate::web::present::slide::{Layout, band, words};
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use crate::web::widgets::svg::image;
 use crate::web::widgets::transport::button;
 use quorarium_core::scene::consequences::LostWrite;

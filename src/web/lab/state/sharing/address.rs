@@ -45,8 +45,8 @@ type Looks = (View, Option<bool>, Option<PictureChoice>);
 
 impl Address {
     /// Creates the state for a new run, whose URL will be a new entry in the browser's history.
-    pub(super) fn of_another_history(&self) -> Address {
-        Address { revision: self.revision + 1, branch: Some(String::new()), ..Address::default() }
+    pub(super) fn of_another_history() -> Address {
+        Address { branch: Some(String::new()), ..Address::default() }
     }
 
     /// Makes the next URL replace the current entry of the browser's history, even if it points to another branch.

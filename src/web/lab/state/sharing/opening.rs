@@ -15,7 +15,7 @@ use quorarium_core::session::opening::open;
 use quorarium_core::session::past::bookmark::Bookmark;
 use quorarium_core::session::running::capacity::LAB_STEPS_MAX;
 use quorarium_core::site::link::{Link, Source, TEXT_MAX, quotable};
-use quorarium_engine::translation::{lookup, tr};
+use quorarium_engine::translation::tr;
 
 /// A scenario text, tagged with its origin. Unless its link names a step, a story opens at its first stop. For any other
 /// run, the origin determines the step.

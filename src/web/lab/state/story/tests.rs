@@ -5,7 +5,7 @@ use super::edits::{Command, update};
 use crate::web::action::UiAction;
 use crate::web::lab::state::reader::cues::Place;
 use crate::web::lab::state::reader::moves;
-use crate::web::lab::state::sharing::{BrowserEffect, LabTask, ScenarioText};
+use crate::web::lab::state::sharing::{LabTask, ScenarioText};
 use crate::web::lab::state::{LabState, open_session};
 use quorarium_core::scenario::presets;
 use quorarium_core::site::link::Link;

@@ -15,11 +15,10 @@ use quorarium_engine::translation::tr;
 
 /// The button, if the protocol has one.
 pub(super) fn button(state: &LabState) -> Option<Suggestion> {
-    match state.run.session().world().protocol().profile().main_action? {
-        MainAction::Lie => Some(lie(state)),
-        MainAction::Read => Some(read(state)),
-        _ => None,
-    }
+    Some(match state.run.session().world().protocol().profile().main_action? {
+        MainAction::Lie => lie(state),
+        MainAction::Read => read(state),
+    })
 }
 
 /// The selected node if it is running, or else the last running node that is `preferred`, or else

@@ -7,7 +7,7 @@ use crate::web::lab::state::ask::commands::Command;
 use crate::web::lab::state::ask::showing::Shown;
 use crate::web::lab::view::inspector::wait::marked_sentence;
 use crate::web::widgets::buttons::button;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use quorarium_core::explain::sources::source_name;
 use quorarium_core::picture::layouts::roll_call::hue;
 use quorarium_core::tools::can_this_happen::attempt::Attempt;

@@ -5,7 +5,7 @@ use crate::web::lab::live::LiveLab;
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::ask::SharedGrid;
 use crate::web::player::Handle;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use crate::web::{browser, dom_events, icons};
 use js_sys::{Function, Reflect};
 use quorarium_core::tools::can_this_happen::grid::{Column, Grid, Place};

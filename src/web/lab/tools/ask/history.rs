@@ -7,7 +7,7 @@ use crate::web::browser::{self, SizeWatch};
 use crate::web::lab::live::LiveLab;
 use crate::web::player::Handle;
 use crate::web::storage::saved_work;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use crate::web::widgets::measured::Measured;
 use crate::web::widgets::svg::image;
 use crate::web::{dom_events, icons};

@@ -6,7 +6,7 @@ use crate::web::lab::live::LiveLab;
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::story::edits::Command;
 use crate::web::player::Handle;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use crate::web::{browser, icons};
 use quorarium_core::story::order::StoryStop;
 use quorarium_core::story::stops::Stop;

@@ -6,7 +6,7 @@ use crate::web::lab::state::sharing::LabTask;
 use crate::web::lab::state::suggestions::{self, Suggestion};
 use crate::web::lab::view::toolbar::view_label;
 use crate::web::widgets::dialog::item;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use quorarium_core::scenario::picture_parts::PicturePart;
 use quorarium_core::site::link::View;
 use quorarium_engine::protocol::headline::capitalised;

@@ -6,7 +6,7 @@ use crate::web::topics::options::{NETWORK, TIMERS};
 use crate::web::topics::{self, Topic};
 use crate::web::widgets::buttons::button;
 use crate::web::widgets::field::Field;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use crate::web::widgets::map_links::{to_lesson, without_rule};
 use crate::web::widgets::memo::memo;
 use quorarium_core::explain::sources::source_name;

@@ -1,7 +1,7 @@
 //! The changes that a Byzantine node can make to the selected message.
 
 use crate::web::icons;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use quorarium_core::session::Session;
 use quorarium_engine::protocol::headline::capitalised;
 use quorarium_engine::sim::world::Offer;

@@ -4,7 +4,7 @@ use super::variables::Variables;
 use crate::web::icons;
 use crate::web::lab::state::LabState;
 use crate::web::lab::view::offers::{self, Act, arrow};
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use crate::web::widgets::memo::memo;
 use quorarium_core::picture::parts::node;
 use quorarium_core::picture::parts::target::Target;

@@ -1,8 +1,7 @@
 //! Draws the resource that a lock protects, with each client's last write below that client.
 
-use super::people;
-use super::{Band, Chip, Layers, Look, Needs, Plan, Route, SPACE, column, is_upright};
-use crate::picture::layouts::plain::subjects::{chips, people};
+use super::{Band, Chip, Layers, Look, Needs, Plan, Route, SPACE, column, is_upright, people};
+use crate::picture::layouts::plain::subjects::chips;
 use crate::picture::parts::layout::Bounds;
 use crate::picture::parts::target::Target;
 use crate::picture::{Anchor, Form, Point, Shape};

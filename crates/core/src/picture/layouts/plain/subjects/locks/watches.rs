@@ -1,8 +1,7 @@
 //! Draws each watch as a dotted line from the watched znode or key to its client, with an eye on it.
 
-use super::people;
-use super::{Layers, Places, Plan, Route, column, has_live_node, is_event, node_of};
-use crate::picture::layouts::plain::subjects::{people, signs};
+use super::{Layers, Places, Plan, Route, column, has_live_node, is_event, node_of, people};
+use crate::picture::layouts::plain::subjects::signs;
 use crate::picture::{Point, Shape};
 use crate::services::recipe::view::Node;
 use quorarium_engine::protocol::cluster::NodeId;
