@@ -5,41 +5,44 @@
 //!
 //! `start` is the only entry point. The public modules are those that the command line or the tests use.
 
+// Natively, only the tests use most of this code. Clippy finds what is dead in the wasm build.
+#![cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+
 pub mod action;
 pub mod crash;
 pub mod embed;
-pub mod icons;
-pub mod keys;
+mod icons;
+mod keys;
 pub mod lab;
-pub mod pace;
-pub mod present;
-pub mod start_cluster;
-pub mod studio;
+mod pace;
+mod present;
+mod start_cluster;
+mod studio;
 
 #[cfg(target_arch = "wasm32")]
 mod app;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod browser;
+mod browser;
 #[cfg(target_arch = "wasm32")]
-pub mod compare;
+mod compare;
 #[cfg(target_arch = "wasm32")]
 mod dom_events;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod experiments;
+mod experiments;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod find;
+mod find;
 #[cfg(target_arch = "wasm32")]
 mod home;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod language;
+mod language;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod learn;
+mod learn;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod multi_raft;
+mod multi_raft;
 #[cfg(target_arch = "wasm32")]
 mod pages;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod player;
+mod player;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod practice;
 #[cfg(any(test, target_arch = "wasm32"))]
@@ -57,7 +60,7 @@ mod teach;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod topics;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod widgets;
+mod widgets;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod write;
 

@@ -27,13 +27,16 @@ pub struct Arguments {
 /// Checks the files, and returns the exit code.
 pub fn run(arguments: &Arguments, limits: Limits) -> u8 {
     let (watch, tested) = (|| Lessons::watcher(&arguments.paths, limits), &mut Tested::default());
-    let watcher = arguments.watch.then(watch).transpose()?;
+    let watcher = match arguments.watch.then(watch).transpose() {
+        Ok(watcher) => watcher,
+        Err(failure) => return super::exit_code(Err(failure)),
+    };
     let mut code = check_all(arguments, tested, limits);
     let Some(mut watcher) = watcher else { return code };
     say("watching for changes; press Ctrl+C to stop");
     while !is_closed() {
         watcher.wait();
-        watcher = watch()?;
+        watcher = watch().unwrap_or(watcher);
         say("");
         code = check_all(arguments, tested, limits);
         say(if code == 0 {

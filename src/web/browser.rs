@@ -1,11 +1,11 @@
 //! The browser's services: elements, focus, style sheets, events, the theme, files, workers and lazy loading.
 
 pub(crate) mod deployment;
-pub mod files;
-pub mod lazy;
-pub mod location;
-pub mod png;
-pub mod worker;
+pub(crate) mod files;
+pub(crate) mod lazy;
+pub(crate) mod location;
+pub(crate) mod png;
+pub(crate) mod worker;
 
 use super::crash;
 use gloo_events::{EventListener, EventListenerOptions};
@@ -99,7 +99,7 @@ pub fn next_frame(tick: Callback<f64>) -> AnimationFrame {
 extern "C" {
     /// Keeps the page working while the browser translates it. It has to be called before anything is drawn.
     #[wasm_bindgen(js_name = allowTranslation)]
-    pub fn allow_translation();
+    pub(crate) fn allow_translation();
 }
 
 /// Listens to events of one kind until the listener is dropped. It may prevent what the browser does by itself.

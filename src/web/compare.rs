@@ -6,7 +6,7 @@ mod columns;
 mod dock;
 mod list;
 mod numbers;
-pub(crate) mod page;
+mod page;
 mod playback;
 
 use super::browser::lazy::lazy;

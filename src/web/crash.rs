@@ -33,22 +33,22 @@ pub fn note(notes: Notes) {
 }
 
 /// Notes the step that is about to be computed.
-pub fn note_step(step: u64) {
+pub(crate) fn note_step(step: u64) {
     STEP.with(|kept| kept.set(step));
 }
 
 /// True if the program has panicked; its values must not be used any more.
-pub fn has_panicked() -> bool {
+pub(crate) fn has_panicked() -> bool {
     HAS_PANICKED.with(Cell::get)
 }
 
 /// Records a panic, and returns true if it is the first. The program's state must not be used afterward.
-pub fn first_panic() -> bool {
+pub(crate) fn first_panic() -> bool {
     !HAS_PANICKED.with(|flag| flag.replace(true))
 }
 
 /// The report of a panic, and the step that could not be computed.
-pub fn report_now(message: &str) -> (String, u64) {
+pub(crate) fn report_now(message: &str) -> (String, u64) {
     let notes = NOTES.with(|kept| kept.try_borrow().map(|kept| kept.clone()));
     let step = STEP.with(Cell::get);
     (report(&notes.unwrap_or_default(), step, message), step)

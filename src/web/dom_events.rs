@@ -108,7 +108,7 @@ pub struct Pressed {
 
 impl Pressed {
     /// The key, for [`super::keys::action`].
-    pub fn as_key(&self) -> Key<'_> {
+    pub(crate) fn as_key(&self) -> Key<'_> {
         Key { name: &self.name, ..self.key }
     }
 }

@@ -16,7 +16,7 @@ pub(crate) mod host;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod mailbox;
 #[cfg(target_arch = "wasm32")]
-pub mod parent;
+pub(crate) mod parent;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod splice;
 

@@ -28,8 +28,6 @@ pub const ONWARD: &str = "M5 12h14M13 6l6 6-6 6";
 pub const LEFT: &str = "M14.500 6l-6 6 6 6";
 /// A chevron that points right.
 pub const RIGHT: &str = "M9.500 6l6 6-6 6";
-/// A mouse pointer.
-pub const POINTER: &str = "M6 4l13 7-6 2-2 6z";
 /// A circular arrow.
 pub const RESET: &str = "M5 5v5h5M5.500 10a7.500 7.500 0 1 1-1 5";
 

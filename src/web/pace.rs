@@ -21,7 +21,7 @@ impl Speed {
     pub const ALL: [Speed; 6] = [Speed(1), Speed(2), Speed(4), Speed(8), Speed(16), Speed(64)];
 
     /// The speed `by` entries further along the list, clamped to its ends.
-    pub fn further(self, by: i32) -> Speed {
+    pub(crate) fn further(self, by: i32) -> Speed {
         let place = Speed::ALL.iter().position(|speed| *speed == self).unwrap_or_default();
         let wanted = i32::try_from(place).unwrap_or_default() + by;
         let last = Speed::ALL.len() - 1;
@@ -109,7 +109,7 @@ impl Pace {
     }
 
     /// Converts real milliseconds to simulated time at the constant rate used when several runs share a clock.
-    pub fn evenly(&self, passed: f64) -> Micros {
+    pub(crate) fn evenly(&self, passed: f64) -> Micros {
         Micros((passed * f64::from(self.speed.0) / 4.0 * 1_000.0 / REAL_MS_A_SIMULATED) as u64)
     }
 

@@ -3,24 +3,24 @@
 //! A page implements [`Playable`], and [`player`] draws it. The player owns the address bar, the sheets, the playback
 //! controls, the keys, the animation frames, the downloads of chunks, presenter mode and embedding.
 
-pub mod address;
+pub(crate) mod address;
 mod address_bar;
 mod component;
-pub mod dialogs;
+pub(crate) mod dialogs;
 mod embedded;
 mod focused_button;
 mod handle;
-pub mod header;
-pub mod keys_sheet;
+pub(crate) mod header;
+mod keys_sheet;
 mod layout;
-pub mod menus;
-pub mod page;
+mod menus;
+pub(crate) mod page;
 mod playable;
-pub mod presenter;
+pub(crate) mod presenter;
 mod recovery;
-pub mod report_sheet;
-pub mod search;
-pub mod share;
+mod report_sheet;
+mod search;
+pub(crate) mod share;
 mod shell;
 mod story_images;
 mod tasks;

@@ -2,9 +2,9 @@
 //!
 //! This module knows no page. The player's presenter fills its slides, and loads it when the reader first presents.
 
-pub mod font_size;
+mod font_size;
 pub(crate) mod rounds;
-pub mod story;
+pub(crate) mod story;
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod command;

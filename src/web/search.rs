@@ -3,15 +3,15 @@
 //! [`documents`] lists what can be found, [`words`] reduces text to comparable words, and [`ranking`] orders the documents.
 //! Every text is indexed in English and in the reader's language.
 
-pub mod actions;
+pub(crate) mod actions;
 mod answers;
-pub mod documents;
+pub(crate) mod documents;
 mod errors;
 mod form;
 mod languages;
-pub mod passages;
+pub(crate) mod passages;
 mod protocols;
-pub mod ranking;
+pub(crate) mod ranking;
 mod score;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;

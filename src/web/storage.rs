@@ -6,8 +6,8 @@
 #[cfg(target_arch = "wasm32")]
 mod local;
 #[cfg(target_arch = "wasm32")]
-pub mod progress;
-pub mod saved;
+pub(crate) mod progress;
+pub(crate) mod saved;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 mod unfinished;
@@ -36,7 +36,7 @@ pub struct Memory {
 #[cfg(all(test, not(target_arch = "wasm32")))]
 impl Memory {
     /// Everything that a release stored in a browser during one visit.
-    pub fn of_release(commit: &str) -> Memory {
+    pub(crate) fn of_release(commit: &str) -> Memory {
         let text = std::fs::read_to_string(format!("tests/data/frozen/storage-{commit}.json"));
         let mut sample: serde_json::Value = serde_json::from_str(&text.unwrap()).unwrap();
         let entries = serde_json::from_value(sample["localStorage"].take()).unwrap();

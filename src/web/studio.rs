@@ -10,9 +10,7 @@ mod page;
 #[cfg(target_arch = "wasm32")]
 mod picture;
 #[cfg(target_arch = "wasm32")]
-pub mod stills;
+mod stills;
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) use page::CODE;
-#[cfg(target_arch = "wasm32")]
-pub use page::{STYLE, page};

@@ -9,13 +9,13 @@ mod plan;
 mod quizzes;
 
 #[cfg(target_arch = "wasm32")]
-pub mod handout;
+pub(crate) mod handout;
 #[cfg(target_arch = "wasm32")]
-pub mod page;
+pub(crate) mod page;
 #[cfg(target_arch = "wasm32")]
 mod thumbnail;
 #[cfg(target_arch = "wasm32")]
-pub mod worksheet;
+pub(crate) mod worksheet;
 
 /// The name of the worksheets in the page's address.
 pub const WORKSHEETS: &str = "worksheets";

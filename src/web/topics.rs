@@ -1,7 +1,7 @@
 //! Groups the long lists of a lab by topic: its scenarios, its options and its rules.
 
-pub mod options;
-pub mod rules;
+pub(crate) mod options;
+pub(crate) mod rules;
 
 use quorarium_core::scenario::presets::{self, Preset, TOPICS};
 

@@ -1,18 +1,18 @@
 //! Small parts that know no page: buttons, fields, icons, pictures, dialogs, the text editor and the playback controls.
 
-pub mod buttons;
-pub mod dialog;
-pub mod editor;
-pub mod field;
-pub mod icon;
-pub mod loader;
-pub mod map_links;
-pub mod measured;
-pub mod memo;
-pub mod number_field;
-pub mod root;
-pub mod saved;
-pub mod shell;
-pub mod still_buttons;
-pub mod svg;
-pub mod transport;
+pub(crate) mod buttons;
+pub(crate) mod dialog;
+pub(crate) mod editor;
+pub(crate) mod field;
+pub(crate) mod icon;
+pub(crate) mod loader;
+pub(crate) mod map_links;
+pub(crate) mod measured;
+pub(crate) mod memo;
+pub(crate) mod number_field;
+pub(crate) mod root;
+pub(crate) mod saved;
+pub(crate) mod shell;
+pub(crate) mod still_buttons;
+pub(crate) mod svg;
+pub(crate) mod transport;

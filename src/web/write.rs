@@ -6,9 +6,6 @@
 //! Only the starter of a built-in exercise runs when the page opens. All other code waits for a click, including the learner's
 //! own, so that a reload always escapes from code that stalls the page.
 
-// Natively, only tests use these modules.
-#![cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
-
 mod address;
 mod draft;
 mod lines;

@@ -131,7 +131,7 @@ fn a_primary_and_a_backup_pass_their_tests_and_lose_a_write_in_a_partition() {
     let code = NodeCode::compile(&exercise.solution).unwrap();
     assert!(test(&code, &without_search("primary-backup")).has_passed());
     let ending = play(&exercise.run, &code).unwrap().ending;
-    std::assert_matches!(ending, Ending::Violated(failed) if failed.property == "Linearizability");
+    assert!(matches!(ending, Ending::Violated(failed) if failed.property == "Linearizability"));
 }
 
 #[test]

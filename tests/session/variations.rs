@@ -163,12 +163,12 @@ fn a_wait_that_times_out_ends_at_its_last_change_and_names_what_is_false() {
         let code = NodeCode::compile(source).unwrap();
         for text in [failed.run(), &failed.scenario] {
             let played = play(text, &code).unwrap();
-            std::assert_matches!(played.ending, Ending::Unmet(_), "{text}");
+            assert!(matches!(played.ending, Ending::Unmet(_)), "{text}");
             assert_eq!(played.session.last_step(), failed.steps);
             assert!(played.session.record(failed.steps).unwrap().changed);
         }
         let fixed = play(&failed.scenario, &NodeCode::compile(RAFT).unwrap()).unwrap();
-        std::assert_matches!(fixed.ending, Ending::Passed);
+        assert!(matches!(fixed.ending, Ending::Passed));
     }
 }
 

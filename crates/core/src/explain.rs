@@ -3,5 +3,5 @@
 pub mod explanation;
 pub mod sources;
 pub mod stall;
-pub(crate) mod what_if;
+mod what_if;
 pub mod why;

@@ -502,6 +502,6 @@ impl Lesson {
 }
 
 /// True if the scenario has a `cluster` line, valid or not.
-pub fn has_cluster(scenario: &str) -> bool {
+pub(crate) fn has_cluster(scenario: &str) -> bool {
     scenario.lines().any(|line| first_word(line).0 == "cluster")
 }

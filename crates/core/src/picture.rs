@@ -203,7 +203,7 @@ impl Shape {
     }
 
     /// Adds an accessible name to the shape.
-    pub fn labelled(mut self, role: &'static str, text: String) -> Shape {
+    pub(crate) fn labelled(mut self, role: &'static str, text: String) -> Shape {
         self.label = Some(Label { role, text, is_tab_stop: false });
         self
     }

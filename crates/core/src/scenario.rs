@@ -79,7 +79,7 @@ pub(crate) mod pasted;
 pub mod phrase;
 pub mod picture_parts;
 pub mod presets;
-pub mod recovery;
+pub(crate) mod recovery;
 pub mod section;
 pub(crate) mod spelling;
 pub mod statement;

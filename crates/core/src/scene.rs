@@ -4,11 +4,11 @@ mod activity;
 pub(crate) mod configurations;
 pub mod consequences;
 pub(crate) mod decided;
-pub mod extras;
-pub mod falsified;
+mod extras;
+mod falsified;
 pub(crate) mod flow;
-pub mod moment;
-pub(crate) mod older_ballots;
+mod moment;
+mod older_ballots;
 pub mod partition;
 pub(crate) mod picture_choice;
 pub mod plain_contents;
@@ -152,7 +152,7 @@ impl Scene {
     }
 
     /// The member role whose nodes make up the cluster's size, if the protocol has member roles.
-    pub fn sized_role(&self) -> Option<&'static MemberRole> {
+    pub(crate) fn sized_role(&self) -> Option<&'static MemberRole> {
         self.nodes.iter().find_map(|node| node.part.filter(|part| part.sized))
     }
 

@@ -1,6 +1,6 @@
 //! A run of any protocol, behind one interface for the page, lessons, the command line and JavaScript.
 
-pub(crate) mod branch_edits;
+mod branch_edits;
 pub mod exporting;
 pub mod lint;
 pub mod opening;
@@ -323,7 +323,7 @@ impl Session {
         self.context.history.members()
     }
     /// The names of the initial members.
-    pub fn first_members(&self) -> Vec<String> {
+    pub(crate) fn first_members(&self) -> Vec<String> {
         let first = self.context.history.branches()[0].first_world();
         let cluster = first.cluster();
         let voters = first.members().map_or(cluster.founders(), |members| members.voters);
@@ -471,7 +471,7 @@ impl Session {
     }
     /// Like [`Session::to_scenario`], with an annotation added. Returns `None` if the current state is before the
     /// annotation.
-    pub fn to_annotated_scenario(&self, annotation: &Annotation) -> Option<String> {
+    pub(crate) fn to_annotated_scenario(&self, annotation: &Annotation) -> Option<String> {
         let statements = export::annotated(&self.context.history, &self.set_up, annotation)?;
         Some(self.with_section(&statements))
     }

@@ -39,7 +39,7 @@ pub mod questions;
 pub mod quorum_sizes;
 pub mod ranking;
 pub mod recovery;
-pub mod refusals;
+pub(crate) mod refusals;
 pub mod rule;
 pub mod service;
 pub mod shared_map;

@@ -54,7 +54,6 @@ pub struct ProtocolEntry {
     pub on: Option<&'static str>,
     lab_size: u8,
     picture: LabPicture,
-    has_components: bool,
     /// Its code, if that is part of the program.
     built_in: Option<&'static dyn AnyProtocol>,
     /// Its code, once it is fetched.
@@ -95,7 +94,6 @@ impl ProtocolEntry {
             on,
             lab_size: 5,
             picture: LabPicture::Ring,
-            has_components: false,
             built_in,
             fetched: OnceLock::new(),
             fetch,
@@ -118,7 +116,6 @@ impl ProtocolEntry {
             on: None,
             lab_size: 5,
             picture: LabPicture::Ring,
-            has_components: false,
             built_in: None,
             fetched,
             fetch,
@@ -128,18 +125,12 @@ impl ProtocolEntry {
     /// The same entry with those facts of a profile that are needed before its code is here.
     pub const fn with_facts(mut self, profile: &Profile) -> Self {
         self.picture = profile.picture;
-        self.has_components = !profile.components.is_empty();
         self
     }
 
     /// The picture in its lab.
     pub fn picture(&self) -> LabPicture {
         self.picture
-    }
-
-    /// True if Kubernetes can run on it.
-    pub fn has_components(&self) -> bool {
-        self.has_components
     }
 
     /// The size of a new lab's cluster.
@@ -191,7 +182,6 @@ macro_rules! registry {
                 description: $protocol::PROFILE.description,
                 leads: $protocol::PROFILE.is_led(),
                 picture: $protocol::PROFILE.picture,
-                has_components: !$protocol::PROFILE.components.is_empty(),
                 on: None,
                 lab_size: lab_size::<$protocol>(),
                 built_in: if cfg!(feature = "split") { None } else { Some(Erased::<$protocol>::PROTOCOL) },

@@ -5,7 +5,7 @@ pub mod action;
 pub mod adversary;
 pub mod client;
 pub mod consequences;
-pub mod disk;
+pub(crate) mod disk;
 pub mod event;
 pub mod history;
 pub mod linearize;

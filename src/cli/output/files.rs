@@ -69,7 +69,10 @@ fn replace(file: &Path, bytes: &[u8]) -> io::Result<()> {
     {
         static IS_HANDLED: std::sync::Once = std::sync::Once::new();
         IS_HANDLED.call_once(|| {
-            drop(signal_hook::flag::register(signal_hook::consts::SIGXFSZ, Default::default()))
+            drop(signal_hook::flag::register(
+                signal_hook::consts::SIGXFSZ,
+                std::sync::Arc::<std::sync::atomic::AtomicBool>::default(),
+            ))
         });
     }
 

@@ -200,7 +200,7 @@ mod scripts {
     extern "C" {
         pub fn fetch(address: &str) -> Promise;
         #[wasm_bindgen(js_name = fetch)]
-        pub fn fetch_with(address: &str, options: &JsValue) -> Promise;
+        pub(crate) fn fetch_with(address: &str, options: &JsValue) -> Promise;
     }
 
     #[wasm_bindgen(module = "/src/web/browser/files.js")]

@@ -166,12 +166,12 @@ impl Chunks {
     }
 
     /// True while a chunk is being downloaded.
-    pub fn is_loading(&self) -> bool {
+    pub(crate) fn is_loading(&self) -> bool {
         self.0.iter().any(|(_, state)| matches!(state, State::Loading))
     }
 
     /// An error message with a button to retry, if a download has failed.
-    pub fn apology(&self) -> Html {
+    pub(crate) fn apology(&self) -> Html {
         html! {
             if self.0.iter().any(|(_, state)| matches!(state, State::Failed)) {
                 <div class="later" role="alert">

@@ -156,7 +156,7 @@ impl<J: Job + Clone> Supervised<J> {
     }
 
     /// True if the worker has reported, and then gone silent.
-    pub fn is_silent_after_report(&self) -> bool {
+    pub(crate) fn is_silent_after_report(&self) -> bool {
         self.is_silent && self.retry.is_none()
     }
 

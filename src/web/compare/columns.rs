@@ -42,7 +42,7 @@ pub struct Column {
 
 impl Column {
     /// The description of the current step, if that step happened at exactly this time.
-    pub fn happens_at(&self, at: Micros) -> Option<&str> {
+    pub(crate) fn happens_at(&self, at: Micros) -> Option<&str> {
         let line = self.happens.as_ref().filter(|line| line.event.time == at);
         line.map(|line| line.says.as_str())
     }

@@ -39,13 +39,13 @@ pub struct Report<'a> {
 
 impl Report<'_> {
     /// Sends the first message.
-    pub fn post_ready(&self) {
+    pub(crate) fn post_ready(&self) {
         let Report { protocol, title, step, last, .. } = *self;
         post(&Event::Ready { protocol, title, step, last });
     }
 
     /// Reports the current step, with its sentence, its reason and its citation.
-    pub fn post_step(&self, (says, why, cite): (&str, &str, &str)) {
+    pub(crate) fn post_step(&self, (says, why, cite): (&str, &str, &str)) {
         let Report { step, last, time, ref fingerprint, .. } = *self;
         post(&Event::Step { step, last, time, says, why, cite, fingerprint });
     }

@@ -227,7 +227,7 @@ impl Options {
     }
 
     /// True if the URL itself contains the compressed scenario.
-    pub fn is_packed(&self) -> bool {
+    pub(crate) fn is_packed(&self) -> bool {
         matches!(&self.subject, EmbedContent::Lab { query, .. } if Query::parse(query).get("s").is_some())
     }
 
@@ -240,7 +240,7 @@ impl Options {
     }
 
     /// Extracts the embed's own parameters from a query, unchanged.
-    pub fn own_pairs(query: &str) -> String {
+    pub(crate) fn own_pairs(query: &str) -> String {
         Query::parse(query).take(&is_option).to_string()
     }
 
@@ -262,7 +262,6 @@ impl Options {
 }
 
 /// The name and the parameters with which an embed shows the page at this address, or `None` if that page cannot be embedded.
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(crate) fn content_of(address: &str) -> Option<(String, Query)> {
     let fragment = address.split_once("#/")?.1;
     let (route, (path, mut query)) = (Route::parse(fragment), Query::split(fragment));

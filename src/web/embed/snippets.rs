@@ -160,7 +160,6 @@ impl Snippet {
 }
 
 /// The code of [`Tool::Html`]. Share calls this function, so that its chunk has none of the other tools.
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(crate) fn html(spec: &Spec, page: &str, title: &str) -> String {
     let fallback = Fallback::new(spec, page, Content { title, ..Content::default() });
     format!("{}\n{}", script_tag(page), element(spec, &fallback.html()))

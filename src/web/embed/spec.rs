@@ -19,7 +19,7 @@ pub struct Size {
 /// The smallest and the largest width.
 pub const WIDTHS: (u32, u32) = (320, 1_200);
 /// The smallest and the largest height.
-pub const HEIGHTS: (u32, u32) = (360, 700);
+pub(crate) const HEIGHTS: (u32, u32) = (360, 700);
 
 /// The sizes that are offered.
 pub const SIZES: [Size; 4] = [
@@ -86,7 +86,7 @@ impl Spec {
     }
 
     /// Sets or removes a parameter in `moment`.
-    pub fn set_parameter(&mut self, key: &str, value: Option<String>) {
+    pub(crate) fn set_parameter(&mut self, key: &str, value: Option<String>) {
         self.moment.retain(|(known, _)| known != key);
         self.moment.extend(value.map(|value| (key.to_string(), value)));
     }

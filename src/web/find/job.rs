@@ -106,7 +106,7 @@ impl Searching {
         self.job.warning()
     }
 
-    pub fn can_retry(&self) -> bool {
+    pub(crate) fn can_retry(&self) -> bool {
         self.has_crashed() || self.warning().is_some()
     }
 

@@ -150,7 +150,7 @@ impl LiveLab {
     }
 
     /// True if an action is only the click with which the browser ends a drag.
-    pub fn ends_drag(&mut self, action: &UiAction) -> bool {
+    pub(crate) fn ends_drag(&mut self, action: &UiAction) -> bool {
         matches!(action, UiAction::Press(_)) && self.pointer.takes_click()
     }
 

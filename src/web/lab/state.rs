@@ -4,48 +4,34 @@
 //! [`view_options`] the display options, and [`sharing`] links, files, branches and search. [`input`] reads all of them to
 //! interpret a click or a key, but changes none.
 
-// Natively, only tests ask questions.
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(super) mod ask;
 mod captions;
-// Natively, only tests use the console.
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(super) mod console;
 mod dials;
-// Natively, only tests leave a script.
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(crate) mod excursion;
-pub mod explained;
+pub(crate) mod explained;
 mod first_clicks;
-// Natively, no page opens a fresh lab.
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(super) mod fresh;
-// Natively, only tests act outside a lab.
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(crate) mod hands_on;
-pub mod input;
-// Natively, no page limits the answers or draws them.
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+pub(crate) mod input;
 pub(crate) mod inquiry;
 mod interruption;
 mod lying;
-pub mod playback;
+mod playback;
 pub(crate) mod reader;
 pub(super) mod recording;
 #[cfg(any(target_arch = "wasm32", test))]
 mod remedy;
-pub mod run;
+mod run;
 pub mod sharing;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(super) mod splits;
-// Natively, no page draws the line.
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(crate) mod stall_line;
 pub mod story;
-pub mod suggestions;
+pub(crate) mod suggestions;
 mod transition;
-pub mod view_model;
-pub mod view_options;
+pub(crate) mod view_model;
+mod view_options;
 
 use crate::web::action::{Panel, Sheet, Spacing, UiAction};
 use crate::web::crash::{self, Notes};
@@ -191,7 +177,7 @@ impl LabState {
     }
 
     /// The command that a client would send next: what a lesson asks for, otherwise x=1, x=2 and so on.
-    pub fn next_command(&self) -> String {
+    pub(crate) fn next_command(&self) -> String {
         let sent = self.run.shown.scene.requests;
         self.asked_for.clone().unwrap_or_else(|| format!("x={}", sent + 1))
     }
@@ -207,7 +193,7 @@ impl LabState {
     }
 
     /// True if the token or the card of this message stands for other messages too.
-    pub fn is_stack(&self, message: u64) -> bool {
+    pub(crate) fn is_stack(&self, message: u64) -> bool {
         let selected = self.view_options.selected.and_then(Target::message);
         self.playback.drawn(selected).is_stack(self.on_stage().0, message)
     }
@@ -218,7 +204,7 @@ impl LabState {
     }
 
     /// The same layout, as the diagram names it.
-    pub fn arrangement(&self) -> Arrangement {
+    pub(crate) fn arrangement(&self) -> Arrangement {
         match self.spacing() {
             Spacing::Steps => Arrangement::Rounds,
             Spacing::Time => Arrangement::Time,
@@ -226,7 +212,7 @@ impl LabState {
     }
 
     /// The layout of the space-time diagram, if that is the view.
-    pub fn shown_diagram(&self) -> Option<Arrangement> {
+    pub(crate) fn shown_diagram(&self) -> Option<Arrangement> {
         (self.view_options.view == View::SpaceTime).then(|| self.arrangement())
     }
 
@@ -579,12 +565,12 @@ impl LabState {
     }
 
     /// Replays what a lesson or the presenter did to the session since a step.
-    pub fn replay_from(&mut self, from: u64) {
+    pub(crate) fn replay_from(&mut self, from: u64) {
         self.playback.replay_from(&mut self.run, from);
     }
 
     /// The text for the screen reader's status region: the last error, or else what happened.
-    pub fn spoken(&self) -> &str {
+    pub(crate) fn spoken(&self) -> &str {
         if self.refusal.is_empty() { &self.playback.narration } else { &self.refusal }
     }
 }

@@ -1,9 +1,8 @@
 //! Draws a lab's state, and reads gestures on the picture. Nothing here knows the page around the lab.
 
-pub(crate) mod drag;
+mod drag;
 pub mod headline;
 #[cfg(any(target_arch = "wasm32", test))]
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 mod offers;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(super) mod stroke;
@@ -27,7 +26,7 @@ pub(crate) mod dialogs;
 #[cfg(target_arch = "wasm32")]
 pub(super) mod dials;
 #[cfg(target_arch = "wasm32")]
-pub mod drawing;
+pub(crate) mod drawing;
 #[cfg(target_arch = "wasm32")]
 pub(super) mod focus;
 #[cfg(target_arch = "wasm32")]

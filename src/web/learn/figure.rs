@@ -71,7 +71,7 @@ impl Figure {
     }
 
     /// Draws the figure for the band below the stage. The band is kept free, so that the stage does not move.
-    pub fn below_stage(&self, player: &LessonPlayer) -> Html {
+    pub(crate) fn below_stage(&self, player: &LessonPlayer) -> Html {
         let content = |size: usize| match (self.shown(player), &self.subject) {
             (Some(sizes), _) => sizes[size].clone(),
             (None, FigureContent::Latency(..)) => {
@@ -86,7 +86,7 @@ impl Figure {
     }
 
     /// Draws the figure for the lesson's text, which shows it on screens that have no space below the stage.
-    pub fn in_text(&self, player: &LessonPlayer) -> Html {
+    pub(crate) fn in_text(&self, player: &LessonPlayer) -> Html {
         self.shown(player)
             .map(|[_, narrow]| self.framed("narrow", narrow.clone()))
             .unwrap_or_default()

@@ -119,7 +119,7 @@ pub fn page(
 }
 
 impl LabLesson {
-    pub fn is_replaying(&self) -> bool {
+    pub(crate) fn is_replaying(&self) -> bool {
         self.lab.state.playback.is_replaying()
     }
 
@@ -127,7 +127,7 @@ impl LabLesson {
         self.lab.state.view_options.is_presenting
     }
 
-    pub fn run_state(&self) -> RunState<'_> {
+    pub(crate) fn run_state(&self) -> RunState<'_> {
         let state = &self.lab.state;
         let (session, reading) = (state.run.session(), &self.part.reading);
         let invited = state.hands_on.invited.as_ref();

@@ -302,7 +302,7 @@ impl LessonPart {
         };
     }
 
-    pub fn key_action(&self, key: &Key) -> Option<UiAction> {
+    pub(crate) fn key_action(&self, key: &Key) -> Option<UiAction> {
         let is_free = !key.shift && key.on.is_none() && !key.on_slider;
         let command = match key.name {
             "1" | "2" | "3" | "4" if self.open_question().is_some() => {
@@ -356,7 +356,7 @@ impl LessonPart {
         }
     }
 
-    pub fn after_render(&mut self) {
+    pub(crate) fn after_render(&mut self) {
         self.to_focus.take().into_iter().for_each(browser::focus);
 
         // The choice or the button that had the focus may be gone.

@@ -54,7 +54,7 @@ impl Sight {
     }
 
     /// A page that has just been opened shows its top, unless the reader returns to text that is further down.
-    pub fn want(&mut self, wanted: Wanted) {
+    pub(crate) fn want(&mut self, wanted: Wanted) {
         if !matches!((self.wanted, wanted), (Some(Wanted::Top), Wanted::Picture)) {
             self.wanted = Some(wanted);
         }
@@ -65,17 +65,17 @@ impl Sight {
     }
 
     /// Follows a change of the text, which the reader then has to read to its end.
-    pub fn renew(&mut self, wanted: Wanted) {
+    pub(crate) fn renew(&mut self, wanted: Wanted) {
         self.is_new = true;
         self.want(wanted);
     }
 
     /// True if the end of the text has not been in view yet.
-    pub fn is_unread(&self) -> bool {
+    pub(crate) fn is_unread(&self) -> bool {
         self.is_unread.get()
     }
 
-    pub fn mark_as_read(&self) {
+    pub(crate) fn mark_as_read(&self) {
         self.is_unread.set(false);
     }
 
@@ -90,7 +90,7 @@ impl Sight {
     }
 
     /// Scrolls toward the end of an unread text. Returns false if there is none, or if it cannot be brought any closer.
-    pub fn turn_page(&self) -> bool {
+    pub(crate) fn turn_page(&self) -> bool {
         let (hidden, Span { top, bottom }) = (hidden_below(), visible());
         if self.is_unread() {
             scroll_by((hidden + MARGIN).clamp(0.0, (bottom - top - OVERLAP).max(OVERLAP)));

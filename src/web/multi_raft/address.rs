@@ -58,7 +58,7 @@ pub async fn read(mut query: Query) -> (Wanted, Vec<String>) {
 }
 
 impl Wanted {
-    pub fn snapshot(self) -> Snapshot {
+    pub(crate) fn snapshot(self) -> Snapshot {
         let mut own = Query::default();
         own.push("v", self.view.word());
         self.range.iter().for_each(|range| own.push("range", &range.to_string()));

@@ -91,7 +91,7 @@ impl Clock {
         self.past.unwrap_or(session.multi_raft().now())
     }
 
-    pub fn speeds(&self) -> Speeds {
+    pub(crate) fn speeds(&self) -> Speeds {
         let name = |thousandths: u64| times(thousandths as f64 / 1_000.0);
         Speeds {
             all: SPEEDS.map(|speed| (Speed(speed), name(speed.into()))).to_vec(),
@@ -104,18 +104,18 @@ impl Clock {
         self.motion != Motion::Still
     }
 
-    pub fn is_replaying(&self) -> bool {
+    pub(crate) fn is_replaying(&self) -> bool {
         matches!(self.motion, Motion::Replaying(_))
     }
 
     /// Plays, unless the reader has asked for less motion.
-    pub fn play_unasked(&mut self) {
+    pub(crate) fn play_unasked(&mut self) {
         if !browser::prefers_reduced_motion() {
             self.motion = Motion::Playing;
         }
     }
 
-    pub fn pause(&mut self) {
+    pub(crate) fn pause(&mut self) {
         (self.motion, self.last_frame, self.reached) = (Motion::Still, None, None);
     }
 
@@ -139,7 +139,7 @@ impl Clock {
         if self.shows_whole { Window::whole(session.multi_raft().now()) } else { self.window }
     }
 
-    pub fn keep_in_sight(&mut self, session: &MultiRaftSession) {
+    pub(crate) fn keep_in_sight(&mut self, session: &MultiRaftSession) {
         let at = self.at(session);
         if at < self.window.start || at > self.window.end() {
             self.window = Window::around(at, if at < self.window.start { 4 } else { 12 });
@@ -147,7 +147,7 @@ impl Clock {
     }
 
     /// Starts the timeline at the current time if a fault has just left ranges without leaders.
-    pub fn make_room(&mut self, session: &MultiRaftSession) {
+    pub(crate) fn make_room(&mut self, session: &MultiRaftSession) {
         let (multi_raft, now) = (session.multi_raft(), session.multi_raft().now());
         if multi_raft.history().present.stores.iter().any(|it| it.since == now)
             && multi_raft.tally().leaderless > 0

@@ -112,7 +112,7 @@ impl MultiRaftPage {
     }
 
     /// The page of a lesson's run.
-    pub fn for_lesson(remote: &Remote, session: MultiRaftSession) -> MultiRaftPage {
+    pub(crate) fn for_lesson(remote: &Remote, session: MultiRaftSession) -> MultiRaftPage {
         let mut page = MultiRaftPage { is_in_lesson: true, ..MultiRaftPage::new(remote) };
         page.show(session);
         page
@@ -167,7 +167,7 @@ impl MultiRaftPage {
     }
 
     /// Opens a lesson's run without the lesson.
-    pub fn open_alone(&self) {
+    pub(crate) fn open_alone(&self) {
         let (snapshot, handle) =
             (self.wanted().unwrap_or_default().snapshot(), self.handle.clone());
         yew::platform::spawn_local(async move {
@@ -177,18 +177,18 @@ impl MultiRaftPage {
     }
 
     /// Replays what a lesson has done to the run since a time.
-    pub fn replay_from(&mut self, from: Micros) {
+    pub(crate) fn replay_from(&mut self, from: Micros) {
         self.session.iter().for_each(|session| self.clock.replay(session, from));
         (self.past, self.drawn) = (None, Drawn::default());
     }
 
     /// Closes the bubble, and the panel of a range.
-    pub fn close_details(&mut self) {
+    pub(crate) fn close_details(&mut self) {
         (self.hands_on.touched, self.selected) = (None, None);
     }
 
     /// True while another run is being simulated to replace this one.
-    pub fn is_loading(&self) -> bool {
+    pub(crate) fn is_loading(&self) -> bool {
         self.loading.is_some()
     }
 

@@ -104,7 +104,7 @@ impl AddressBar {
 
 impl Player {
     /// Updates the address: at once if a sheet shows it, and otherwise after a rest.
-    pub fn address_changed(&mut self) {
+    pub(crate) fn address_changed(&mut self) {
         self.address.is_behind = true;
         if self.shown.sheet.is_some_and(Sheet::needs_address) {
             return self.update_address(None, None);
@@ -125,7 +125,7 @@ impl Player {
     }
 
     /// Adds `present=1` to the address bar or removes it, so that a reload stays in the same mode.
-    pub fn follow_presenter_mode(&mut self) {
+    pub(crate) fn follow_presenter_mode(&mut self) {
         let is_presenting = self.shown.is_presenting;
         if std::mem::replace(&mut self.address.was_presenting, is_presenting) == is_presenting {
             return;
@@ -137,7 +137,7 @@ impl Player {
     }
 
     /// Makes the address now. If a run was `replaced`, that run keeps the current entry of the browser's history.
-    pub fn update_address(&mut self, replaced: Option<Snapshot>, then: Option<Then>) {
+    pub(crate) fn update_address(&mut self, replaced: Option<Snapshot>, then: Option<Then>) {
         (self.address.rest, self.address.revision) = (None, self.address.revision + 1);
         let (snapshot, send) = (self.page.snapshot(), self.remote.send.clone());
         // A page that is still opening its run has no address of its own yet.
@@ -165,7 +165,10 @@ impl Player {
     }
 
     /// Takes an address that has been made: shows it, saves the run if the address cannot hold it, and tells the page.
-    pub fn show_address(&mut self, Made { revision, mut addressed, source, replaced, then }: Made) {
+    pub(crate) fn show_address(
+        &mut self,
+        Made { revision, mut addressed, source, replaced, then }: Made,
+    ) {
         let is_latest = revision == self.address.revision;
         let keep = source.as_ref().map(|snapshot| snapshot.keep).unwrap_or_default();
         if self.is_at_own_address() && keep != Keep::Nowhere && (is_latest || replaced.is_some()) {
@@ -204,7 +207,7 @@ impl Player {
     }
 
     /// Puts an address into the address bar, unless the reader is leaving the page.
-    pub fn write_address(
+    pub(crate) fn write_address(
         &mut self,
         address: &str,
         of: Option<&Snapshot>,
@@ -250,19 +253,19 @@ impl Player {
     }
 
     /// The page's entry of the browser's history, which the reader may have left already.
-    pub fn visit_id(&self) -> String {
+    pub(crate) fn visit_id(&self) -> String {
         if self.is_at_own_address() { location::visit_id() } else { self.address.visit.clone() }
     }
 
     /// True if the address refers to the run that [`Player::save_address`] saved, and so is no link.
-    pub fn has_private_address(&self) -> bool {
+    pub(crate) fn has_private_address(&self) -> bool {
         let id = Query::split(&self.address.fragment).1.parsed::<String>("saved");
         id.is_some_and(|id| id.ends_with(&self.address.visit))
     }
 
     /// Saves the address for [`resume_address`], if the page is ahead of the address bar. There is
     /// no time to compress the run, so the address refers to it in the storage.
-    pub fn save_address(&self) -> Option<()> {
+    pub(crate) fn save_address(&self) -> Option<()> {
         let is_playing = self.page.playhead().is_some_and(|it| it.is_playing);
         let snapshot = (self.address.is_behind || is_playing).then(|| self.page.snapshot())??;
         let work = saved_work();

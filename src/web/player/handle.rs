@@ -41,7 +41,7 @@ impl Remote {
     }
 
     /// Refreshes the page and draws it again.
-    pub fn redraw(&self) {
+    pub(crate) fn redraw(&self) {
         self.change(|_| {});
     }
 
@@ -101,14 +101,14 @@ impl Remote {
     }
 
     /// True if the page may start to play without being asked. An embed or a presentation never does.
-    pub fn may_autoplay(&self) -> bool {
+    pub(crate) fn may_autoplay(&self) -> bool {
         self.page.mode == Mode::Alone
             && !self.opens_presenting
             && !browser::prefers_reduced_motion()
     }
 
     /// True if the page is opened only to make its picture.
-    pub fn is_for_still(&self) -> bool {
+    pub(crate) fn is_for_still(&self) -> bool {
         matches!(self.page.mode, Mode::Still(_))
     }
 
@@ -164,7 +164,7 @@ impl Remote {
     }
 
     /// Opens a scenario at a step in its lab, which links back to this page. One that is too long for a link is saved as a file.
-    pub fn open_in_lab(&self, protocol: &'static str, text: String, step: u64) {
+    pub(crate) fn open_in_lab(&self, protocol: &'static str, text: String, step: u64) {
         self.with_address(move |from| async move {
             match in_lab(protocol, &text, step, from).await {
                 Some(address) => location::visit(&address),
@@ -174,7 +174,7 @@ impl Remote {
     }
 
     /// Updates the address at once, and then calls `then` with it. The address is `None` if it would be too long.
-    pub fn with_address<F: Future<Output = ()> + 'static>(
+    pub(crate) fn with_address<F: Future<Output = ()> + 'static>(
         &self,
         then: impl FnOnce(Option<String>) -> F + 'static,
     ) {
@@ -210,7 +210,7 @@ impl<P: Playable> Handle<P> {
     }
 
     /// Like [`Handle::update`], but the page is drawn again only if `change` returns true.
-    pub fn update_if(&self, change: impl FnOnce(&mut P) -> bool + 'static) {
+    pub(crate) fn update_if(&self, change: impl FnOnce(&mut P) -> bool + 'static) {
         let typed = |player: &mut Player| find(&mut *player.page).is_some_and(change);
         self.send.emit(Message::Update(Box::new(typed)));
     }

@@ -12,7 +12,7 @@ use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 impl Player {
-    pub fn lay_out(&self) -> Html {
+    pub(crate) fn lay_out(&self) -> Html {
         let (page, chunks) = (&self.page, self.remote.chunks.borrow());
         let is_own = matches!(page.layout(), Layout::Own | Layout::AboveBar);
         let (class, content) = match (&self.remote.page.mode, &self.presenter) {

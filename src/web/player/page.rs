@@ -74,7 +74,7 @@ impl Embedding {
 }
 
 impl Mode {
-    pub fn embedding(&self) -> Option<&Embedding> {
+    pub(crate) fn embedding(&self) -> Option<&Embedding> {
         match self {
             Mode::Embedded(embedding) => Some(embedding),
             _ => None,
@@ -130,26 +130,21 @@ impl Page {
         Page { handover: self.handover.clone(), mode, visit: self.visit + 1, ..Page::default() }
     }
 
-    pub fn embedding(&self) -> Option<&Embedding> {
+    pub(crate) fn embedding(&self) -> Option<&Embedding> {
         self.mode.embedding()
     }
 
     /// Leaves a run for the page that opens next.
-    pub fn hand_over(&self, to: Destination, run: impl Any) {
+    pub(crate) fn hand_over(&self, to: Destination, run: impl Any) {
         self.handover.replace(Some((to, Box::new(run))));
     }
 
     /// The run that was left for this page, if any. A run that was left for a different page is dropped.
-    pub fn take_over<T: Any>(&self, to: &Destination) -> Option<T> {
+    pub(crate) fn take_over<T: Any>(&self, to: &Destination) -> Option<T> {
         let mut slot = self.handover.borrow_mut();
         slot.take_if(|(meant, _)| meant != to);
         let (_, run) = slot.take_if(|(_, run)| run.is::<T>())?;
         run.downcast().ok().map(|run| *run)
-    }
-
-    /// True if the browser has loaded the document for this visit.
-    pub fn is_first(&self) -> bool {
-        self.visit <= 1
     }
 
     /// This visit, for a reader who follows a path.

@@ -1,7 +1,7 @@
 //! The Search sheet. The index and the ranking are a chunk of their own, which loads while the reader starts to type.
 
 mod perform;
-pub mod results;
+pub(crate) mod results;
 
 use super::Remote;
 use crate::web::action::CommonTask;

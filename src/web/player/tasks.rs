@@ -50,7 +50,7 @@ impl Player {
     }
 
     /// True if the page opens the texts of scenarios.
-    pub fn opens_texts(&self) -> bool {
+    pub(crate) fn opens_texts(&self) -> bool {
         self.page.file_name().is_some() || self.page.script().is_some()
     }
 

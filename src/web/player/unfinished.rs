@@ -50,12 +50,12 @@ impl Player {
         }
     }
 
-    pub fn save_work_soon(&mut self) {
+    pub(crate) fn save_work_soon(&mut self) {
         let send = self.remote.send.clone();
         self.unfinished.rest = Some(Timeout::new(REST_MS, move || send.emit(Message::SaveWork)));
     }
 
-    pub fn save_work(&self) {
+    pub(crate) fn save_work(&self) {
         self.save_work_as(true);
     }
 

@@ -43,7 +43,7 @@ impl Attempt {
     }
 
     /// The first part that has no answer.
-    pub fn first_blank(&self) -> Option<usize> {
+    pub(crate) fn first_blank(&self) -> Option<usize> {
         self.choices.iter().position(Option::is_none)
     }
 

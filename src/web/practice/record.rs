@@ -94,7 +94,7 @@ impl Record {
     }
 
     /// How many problems of a family count toward its [`GOAL`].
-    pub fn solved(&self, family: &str) -> usize {
+    pub(crate) fn solved(&self, family: &str) -> usize {
         self.solved.iter().filter(|id| id.family == family).count()
     }
 

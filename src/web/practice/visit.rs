@@ -49,7 +49,7 @@ impl Visit {
     }
 
     /// The address that shows these answers again, at this part.
-    pub fn address_with(&self, answers: &str, part: usize) -> String {
+    pub(crate) fn address_with(&self, answers: &str, part: usize) -> String {
         let mut query = self.query();
         query.push("answers", answers);
         query.push("part", &(part + 1).to_string());
@@ -139,7 +139,7 @@ impl Planner<'_> {
     }
 
     /// The next topic after this one that is not complete.
-    pub fn next_topic(&self, after: &Family) -> Option<&'static Family> {
+    pub(crate) fn next_topic(&self, after: &Family) -> Option<&'static Family> {
         let later = families().skip_while(|it| it.id != after.id).skip(1);
         later.chain(families()).find(|it| self.record.solved(it.id) < GOAL)
     }

@@ -45,7 +45,7 @@ impl Presentation {
     }
 
     /// The action of a key. `is_covered` is true while a sheet or a panel is open.
-    pub fn key_action(&self, key: &Key, is_covered: bool) -> Option<UiAction> {
+    pub(crate) fn key_action(&self, key: &Key, is_covered: bool) -> Option<UiAction> {
         key_action(key, is_covered, self.shows_address)
     }
 
@@ -81,13 +81,13 @@ impl Presentation {
     }
 
     /// Sends the notes window its content.
-    pub fn update_notes(&self, notes: NotesUpdate) {
+    pub(crate) fn update_notes(&self, notes: NotesUpdate) {
         let notes = NotesUpdate { is_frozen: self.is_frozen, is_black: self.is_black, ..notes };
         notes_window::show(Some((notes, self.act.clone())));
     }
 
     /// Shows a new slide, unless the picture is frozen.
-    pub fn set_slide(&mut self, slide: Html) {
+    pub(crate) fn set_slide(&mut self, slide: Html) {
         if !self.is_frozen {
             self.slide = slide;
         }

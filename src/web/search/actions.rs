@@ -48,7 +48,7 @@ pub struct Action {
 
 impl Action {
     /// True if the action is still to be done once its page has opened. An address with parameters does it by itself.
-    pub fn follows_link(&self) -> bool {
+    pub(crate) fn follows_link(&self) -> bool {
         !self.address.contains('?')
     }
 

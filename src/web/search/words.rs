@@ -25,7 +25,7 @@ pub struct Word {
 
 impl Word {
     /// How closely a word of the query matches a word of a document, from 0 to 1.
-    pub fn similarity(&self, other: &Word) -> f32 {
+    pub(crate) fn similarity(&self, other: &Word) -> f32 {
         if self.text == other.text {
             1.0
         } else if self.stems.iter().zip(&other.stems).any(|(ours, theirs)| ours == theirs) {
@@ -145,12 +145,12 @@ impl Analyzer {
     }
 
     /// True if the search ignores this folded word.
-    pub fn is_filler(&self, text: &str) -> bool {
+    pub(crate) fn is_filler(&self, text: &str) -> bool {
         self.fillers.contains(text)
     }
 
     /// True if a query has one of the words that a language lists.
-    pub fn has_any(&self, query: &str, list: fn(&Language) -> &'static str) -> bool {
+    pub(crate) fn has_any(&self, query: &str, list: fn(&Language) -> &'static str) -> bool {
         let listed = self.languages.iter().flat_map(|(it, _)| split(list(it)));
         let listed: Vec<String> = listed.map(fold).collect();
         self.split(query).into_iter().any(|word| listed.contains(&fold(word)))

@@ -13,7 +13,7 @@ mod script {
         pub fn write(name: &str, text: &str) -> bool;
         pub fn names() -> Vec<String>;
         #[wasm_bindgen(js_name = unstoredNames)]
-        pub fn unstored_names() -> Vec<String>;
+        pub(crate) fn unstored_names() -> Vec<String>;
         pub fn resume() -> String;
     }
 }
@@ -32,7 +32,7 @@ pub struct LocalStorage;
 
 impl LocalStorage {
     /// Tries again to store the texts that were rejected, after the reader has made room.
-    pub fn retry_texts(&self) {
+    pub(crate) fn retry_texts(&self) {
         for name in unstored_texts() {
             self.write(&name, &self.read(&name));
         }

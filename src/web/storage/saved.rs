@@ -94,7 +94,7 @@ impl SavedWork<'_> {
 
     /// Saves a text that has been run, and returns its id. It replaces this tab's entry for `previous`, the text that it was
     /// made from, unless most of that text is gone.
-    pub fn save_run(&self, place: &str, previous: &str, text: &str) -> String {
+    pub(crate) fn save_run(&self, place: &str, previous: &str, text: &str) -> String {
         let all = self.around(place);
         let run = |text: &str| all.iter().find(|it| it.kind == Kind::Run && it.text == text);
         let outdated = run(previous)
@@ -108,7 +108,7 @@ impl SavedWork<'_> {
     }
 
     /// Saves the draft of an editor, and returns its id. `shown` is the id of the draft that the editor showed before the edit.
-    pub fn save_draft(&self, place: &str, shown: Option<String>, text: &str) -> String {
+    pub(crate) fn save_draft(&self, place: &str, shown: Option<String>, text: &str) -> String {
         let own = shown.clone().filter(|id| self.is_own(id));
         if own.is_none() {
             shown.iter().for_each(|id| self.release_draft(id));
@@ -117,13 +117,13 @@ impl SavedWork<'_> {
     }
 
     /// The id of a draft with exactly this text.
-    pub fn find_draft(&self, place: &str, text: &str) -> Option<String> {
+    pub(crate) fn find_draft(&self, place: &str, text: &str) -> Option<String> {
         let mut all = self.around(place).into_iter();
         all.find(|it| it.kind != Kind::Run && it.text == text).map(|it| it.id)
     }
 
     /// Gives up a draft that was run or discarded. Another tab may still be working on its own draft, so that one is kept.
-    pub fn release_draft(&self, id: &str) {
+    pub(crate) fn release_draft(&self, id: &str) {
         match self.get(id).filter(|_| !self.is_own(id)) {
             Some(entry) => self.put(&Entry { kind: Kind::Taken, ..entry }),
             None => self.remove(id),
@@ -132,7 +132,7 @@ impl SavedWork<'_> {
 
     /// The draft that an editor should show: the newest of this tab's, or of those in version 1. With `is_opening`, a tab that
     /// has no work of its own continues the newest draft of another tab, which has usually been closed.
-    pub fn next_draft(&self, place: &str, is_opening: bool) -> Option<Entry> {
+    pub(crate) fn next_draft(&self, place: &str, is_opening: bool) -> Option<Entry> {
         let all = self.around(place);
         let takes_any = is_opening && !all.iter().any(|it| self.is_own(&it.id));
         let is_due = |it: &Entry| match it.kind {

@@ -23,17 +23,17 @@ impl SavedWork<'_> {
     }
 
     /// Saves a form. An empty one is saved too, or that of another tab would take its place.
-    pub fn save_form(&self, name: &str, text: &str) {
+    pub(crate) fn save_form(&self, name: &str, text: &str) {
         self.write_within_limits(format!("form/{name}#{}", self.tab), text);
     }
 
     /// A text that was saved for a visit.
-    pub fn of_visit(&self, visit: &str, name: &str) -> Option<String> {
+    pub(crate) fn of_visit(&self, visit: &str, name: &str) -> Option<String> {
         self.get(&visit_id(visit, name)).map(|it| it.text)
     }
 
     /// Saves a text for a visit, or removes it if it is empty. Returns its id.
-    pub fn save_for_visit(&self, visit: &str, name: &str, text: &str) -> String {
+    pub(crate) fn save_for_visit(&self, visit: &str, name: &str, text: &str) -> String {
         let id = visit_id(visit, name);
         match text {
             "" => self.remove(&id),
@@ -44,12 +44,12 @@ impl SavedWork<'_> {
     }
 
     /// The work that the reader has left in a part of a lesson.
-    pub fn of_part(&self, name: &str) -> Option<Entry> {
+    pub(crate) fn of_part(&self, name: &str) -> Option<Entry> {
         self.get(&format!("part/{name}"))
     }
 
     /// Saves the work in a part, or removes it if it is empty.
-    pub fn save_for_part(&self, name: &str, text: &str) {
+    pub(crate) fn save_for_part(&self, name: &str, text: &str) {
         let id = format!("part/{name}");
         match text {
             "" => self.remove(&id),

@@ -122,7 +122,7 @@ pub fn telling_step(session: &Session) -> Option<u64> {
 
 impl Item {
     /// True if a choice shows this item, regardless of its step and view.
-    pub fn is_shown_by(&self, spec: &Spec) -> bool {
+    pub(crate) fn is_shown_by(&self, spec: &Spec) -> bool {
         let mut own = spec.clone();
         own.choose(&self.address);
         let sources = ["s", "scenario", "file", "rule", "moves"];

@@ -25,12 +25,6 @@ use yew::Renderer;
 use yew::platform::pinned::oneshot;
 use yew::prelude::*;
 
-/// Renders the stills of a choice, or returns `None` if its content cannot be opened. They are in English, because the
-/// studio's language may not cover what it embeds.
-pub async fn stills(spec: &Spec) -> Option<Stills> {
-    Some(preview(spec).await?.stills)
-}
-
 /// What the studio learns by opening a choice.
 pub(super) struct Preview {
     pub stills: Stills,
@@ -40,6 +34,8 @@ pub(super) struct Preview {
     pub text: Option<String>,
 }
 
+/// Opens a choice, or returns `None` if that fails. The stills are in English, because the studio's language may not cover what
+/// it embeds.
 pub(super) async fn preview(spec: &Spec) -> Option<Preview> {
     let plain = |stills| Preview { stills, is_story: false, picture: None, text: None };
     let address = spec.frame();

@@ -100,7 +100,7 @@ impl Choices {
     }
 
     /// Adds or removes the family or the group with this id.
-    pub fn toggle(&mut self, id: &str, is_on: bool) {
+    pub(crate) fn toggle(&mut self, id: &str, is_on: bool) {
         let is_kept = |it: &&Family| match it.id == id || it.group.id() == id {
             true => is_on,
             false => self.has(it),
@@ -112,7 +112,7 @@ impl Choices {
         self.topics.iter().any(|it| it.id == family.id)
     }
 
-    pub fn has_all(&self, group: Group) -> bool {
+    pub(crate) fn has_all(&self, group: Group) -> bool {
         group.families().iter().all(|it| self.has(it))
     }
 
@@ -121,7 +121,7 @@ impl Choices {
     }
 
     /// Reads a pasted class list, and returns the warnings about it.
-    pub fn set_names(&mut self, text: &str) -> Result<Vec<String>, String> {
+    pub(crate) fn set_names(&mut self, text: &str) -> Result<Vec<String>, String> {
         let warnings = RefCell::new(Vec::new());
         let warn = |warning: String| {
             warnings.borrow_mut().push(located(warning).replacen("warning: ", "", 1))

@@ -23,7 +23,7 @@ impl Speeds {
     }
 
     /// The speed that is this many entries faster than the current one, as far as the list goes.
-    pub fn further(&self, by: i32) -> Speed {
+    pub(crate) fn further(&self, by: i32) -> Speed {
         let index = self.all.iter().take_while(|(speed, _)| speed.0 < self.current.0).count();
         self.all[index.saturating_add_signed(by as isize).min(self.all.len() - 1)].0
     }

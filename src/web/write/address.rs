@@ -34,7 +34,7 @@ impl Place {
     }
 
     /// Another part of the same lesson.
-    pub fn with_part(&self, part: usize) -> Place {
+    pub(crate) fn with_part(&self, part: usize) -> Place {
         Place { part, ..self.clone() }
     }
 
@@ -47,7 +47,7 @@ impl Place {
         self.address_with(Query::default())
     }
 
-    pub fn address_with(&self, more: Query) -> String {
+    pub(crate) fn address_with(&self, more: Query) -> String {
         let mut query = Query::default();
         self.file.iter().for_each(|file| query.push("file", file));
         query.and(more).address(&format!("#/write/{}", self.name()))

@@ -42,7 +42,7 @@ impl GuestKind {
 }
 
 impl Desk {
-    pub fn code_pane(&self, callbacks: &Callbacks) -> Html {
+    pub(crate) fn code_pane(&self, callbacks: &Callbacks) -> Html {
         let editor = |guest: Option<&Guest>| {
             let is_shown = guest.is_some() == self.guest().is_some();
             let (id, label, text) = match guest {

@@ -59,7 +59,7 @@ pub struct Screen {
 }
 
 impl Screen {
-    pub fn show_lab(&mut self) {
+    pub(crate) fn show_lab(&mut self) {
         (self.shows_lab, self.is_task_expanded) = (true, false);
     }
 }
@@ -116,7 +116,7 @@ impl Desk {
     }
 
     /// The guest that the editor shows.
-    pub fn guest(&self) -> Option<&Guest> {
+    pub(crate) fn guest(&self) -> Option<&Guest> {
         self.guests.get(self.screen.guest?)
     }
 
@@ -130,7 +130,7 @@ impl Desk {
         if self.guest().is_some() { "#guest-code" } else { "#code" }
     }
 
-    pub fn show_guest(&mut self, kind: GuestKind, code: Rc<str>) {
+    pub(crate) fn show_guest(&mut self, kind: GuestKind, code: Rc<str>) {
         self.guests.retain(|guest| guest.kind != kind);
         self.guests.push(Guest { kind, code });
         self.show(Some(self.guests.len() - 1));
@@ -217,7 +217,7 @@ impl Desk {
         }
     }
 
-    pub fn take_event(&mut self, state: &mut LabState, event: Event) {
+    pub(crate) fn take_event(&mut self, state: &mut LabState, event: Event) {
         match event {
             Event::Edited(text) => {
                 self.draft.edit(text.into());
@@ -282,7 +282,7 @@ impl Desk {
     }
 
     /// Opens a JavaScript file as the learner's code, or a scenario from the Share dialog next to it.
-    pub fn take_file(&mut self, state: &mut LabState, name: &str, text: &str) {
+    pub(crate) fn take_file(&mut self, state: &mut LabState, name: &str, text: &str) {
         state.view_options.sheet = None;
         if !name.ends_with(".scenario") {
             self.replace(

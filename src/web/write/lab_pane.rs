@@ -23,7 +23,7 @@ const EXCERPT_BEFORE: u32 = 8;
 
 impl Desk {
     /// `list` is the list of steps, which the page scrolls to the current one.
-    pub fn lab_pane(&self, state: &LabState, parts: &LabParts, list: &NodeRef) -> Html {
+    pub(crate) fn lab_pane(&self, state: &LabState, parts: &LabParts, list: &NodeRef) -> Html {
         if self.runs.opened.is_none() {
             return html! { <div class="simulation">{ self.gate() }</div> };
         }

@@ -47,7 +47,7 @@ impl Results {
     }
 
     /// True if the code has passed a search, which could go on.
-    pub fn can_extend(&self) -> bool {
+    pub(crate) fn can_extend(&self) -> bool {
         self.report.has_passed() && self.report.layers.iter().any(|it| it.layer == Layer::Search)
     }
 
@@ -57,7 +57,7 @@ impl Results {
     }
 
     /// True if the rules and stories have passed. Only the search can still fail, and it rarely does.
-    pub fn has_passed_scripts(&self) -> bool {
+    pub(crate) fn has_passed_scripts(&self) -> bool {
         let scripts = || self.report.layers.iter().filter(|it| it.layer != Layer::Search);
         scripts().any(|it| it.layer != Layer::Earlier)
             && scripts().all(|it| it.verdict == Verdict::Passed)
@@ -85,7 +85,7 @@ impl Results {
     }
 
     /// Ends the tests early, for a reason that proves nothing about the code.
-    pub fn give_up(&mut self, why: &str) {
+    pub(crate) fn give_up(&mut self, why: &str) {
         self.mark_current(Verdict::Unfinished(why.to_string()));
     }
 

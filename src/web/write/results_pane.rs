@@ -15,7 +15,7 @@ use yew::prelude::*;
 const DASH: &str = "M8 12h8";
 
 impl Desk {
-    pub fn results_pane(&self) -> Html {
+    pub(crate) fn results_pane(&self) -> Html {
         let (results, is_running) = (self.testing.results.as_ref(), self.testing.is_running());
         let is_older = results.is_some_and(|it| it.source != self.code());
         let action = match results {

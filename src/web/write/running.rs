@@ -57,7 +57,7 @@ impl Runs {
         GoTo { line, serial: self.requests }
     }
 
-    pub fn reveal_again(&mut self) {
+    pub(crate) fn reveal_again(&mut self) {
         self.marked = None;
     }
 
@@ -169,7 +169,7 @@ impl Desk {
     }
 
     /// Compiles the code in the editor because the learner has asked to run it, and goes to its error if it has one.
-    pub fn compile_shown(&mut self) -> Option<NodeCode> {
+    pub(crate) fn compile_shown(&mut self) -> Option<NodeCode> {
         self.is_trusted = true;
         let code = self.compile(&self.code());
         if let Some(line) = self.problem().map(|problem| problem.line) {
@@ -231,7 +231,7 @@ impl Desk {
     }
 
     /// Opens the first run without a click, if it is one of a built-in starter.
-    pub fn open_unasked(&mut self, state: &mut LabState) {
+    pub(crate) fn open_unasked(&mut self, state: &mut LabState) {
         let exercise = self.exercise.clone();
         let has_run = !exercise.failing.is_empty() || self.runs.linked.is_some();
         let is_relevant = has_run || **self.draft.text() == exercise.starter;
@@ -246,7 +246,7 @@ impl Desk {
     }
 
     /// Takes what a link holds. Its code is only shown, until the learner clicks.
-    pub fn take_shared(&mut self, Shared { schedule, code }: Shared, step: Option<u64>) {
+    pub(crate) fn take_shared(&mut self, Shared { schedule, code }: Shared, step: Option<u64>) {
         self.runs.linked = Some((schedule, step));
         self.runs.earlier = None;
         if let Some(code) = code {
@@ -305,7 +305,7 @@ impl Desk {
     }
 
     /// Goes to a step and to its lines in the editor.
-    pub fn show_lines(&mut self, state: &mut LabState, step: u64) {
+    pub(crate) fn show_lines(&mut self, state: &mut LabState, step: u64) {
         state.apply(UiAction::Seek(step));
         self.runs.reveal_again();
         let line = lines::focus(&lines::ran_in(state.run.session(), step));
@@ -317,7 +317,7 @@ impl Desk {
     }
 
     /// True if the lab runs other code than the editor shows.
-    pub fn is_lab_outdated(&self) -> bool {
+    pub(crate) fn is_lab_outdated(&self) -> bool {
         self.runs.opened.as_ref().is_some_and(|opened| opened.code != self.code())
     }
 }

@@ -25,7 +25,7 @@ impl Desk {
     }
 
     /// The link to the code and the run. It leaves out whatever the exercise's own address already gives.
-    pub fn snapshot(&self, state: &mut LabState) -> Snapshot {
+    pub(crate) fn snapshot(&self, state: &mut LabState) -> Snapshot {
         let mut shared = self.shared(state);
         shared.code.take_if(|code| *code == self.exercise.starter);
         let is_plain = shared.code.is_none() && shared.schedule == self.exercise.failing;
@@ -44,11 +44,11 @@ impl Desk {
         self.place.name().replace('/', "-")
     }
 
-    pub fn save_shared(&self, state: &mut LabState) {
+    pub(crate) fn save_shared(&self, state: &mut LabState) {
         files::save(&format!("{}.scenario", self.stem()), &self.shared(state).text());
     }
 
-    pub fn ways_to_share(&self, state: &LabState, has_link: bool) -> Offer {
+    pub(crate) fn ways_to_share(&self, state: &LabState, has_link: bool) -> Offer {
         let save = html! {
             <button type="button" class={classes!("btn", (!has_link).then_some("pri"))} data-do={Command::SaveShared}>
                 { tr!("Save code and run") }

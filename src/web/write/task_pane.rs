@@ -62,11 +62,11 @@ impl Desk {
     }
 
     /// True if the description does not fit above the editor, so that it is shown either in full or not at all.
-    pub fn has_long_task(&self) -> bool {
+    pub(crate) fn has_long_task(&self) -> bool {
         self.description().count() > 1
     }
 
-    pub fn task_pane(&self) -> Html {
+    pub(crate) fn task_pane(&self) -> Html {
         let hint = |(number, hint): (usize, &Text)| {
             html! { <p class="clue"><b>{ tr!("Hint {number}:", number) }</b>{ " " }{ self.text(hint) }</p> }
         };

@@ -100,7 +100,7 @@ impl Desk {
         self.screen.scroll = Some(".verdicts");
     }
 
-    pub fn search_longer(&mut self) {
+    pub(crate) fn search_longer(&mut self) {
         let Some(results) = self.testing.results.as_mut().filter(|it| it.can_extend()) else {
             return;
         };
@@ -109,7 +109,7 @@ impl Desk {
         self.testing.start(Tests { source, plan, earlier: Vec::new(), first_seed }, &self.events);
     }
 
-    pub fn take_report(&mut self, state: &mut LabState, number: u32, news: News<Progress>) {
+    pub(crate) fn take_report(&mut self, state: &mut LabState, number: u32, news: News<Progress>) {
         let is_last = self.testing.hear(number, news);
         // The lab must not go on showing a violation that has been fixed.
         if self.has_passed_first_layer() && self.failure().is_none() && self.is_lab_outdated() {
@@ -137,7 +137,7 @@ impl Desk {
     }
 
     /// True if the code in the editor is the code that has passed.
-    pub fn has_code_passed(&self) -> bool {
+    pub(crate) fn has_code_passed(&self) -> bool {
         self.testing.results.as_ref().is_some_and(|it| it.has_passed() && it.source == self.code())
     }
 
@@ -157,7 +157,7 @@ impl Desk {
         }
     }
 
-    pub fn show_failure(&mut self, state: &mut LabState) {
+    pub(crate) fn show_failure(&mut self, state: &mut LabState) {
         let Some((source, failed)) = self.failure() else { return };
         if let Ok(code) = NodeCode::compile(&source) {
             // Edited code is replayed on the whole scenario, because it may need more steps than the shortened run has.
@@ -177,7 +177,7 @@ impl Desk {
         Some(solution_file(&self.lesson.id, self.place.part, &results.source))
     }
 
-    pub fn save_solution(&self) {
+    pub(crate) fn save_solution(&self) {
         let name = format!("{}-{}.js", self.lesson.id, self.place.part + 1);
         self.solution().iter().for_each(|text| files::save(&name, text));
     }

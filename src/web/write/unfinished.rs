@@ -60,7 +60,7 @@ impl Desk {
 
     /// Adds what the learner did before a reload to the schedule that has just run on this code.
     /// That cannot be part of the schedule, because a schedule ends at its first violation.
-    pub fn reopen_earlier(&mut self, state: &mut LabState, code: &NodeCode) {
+    pub(crate) fn reopen_earlier(&mut self, state: &mut LabState, code: &NodeCode) {
         let Some(schedule) = self.runs.earlier.take() else { return };
         let text = Shared { schedule, code: code.source().map(String::from) }.text();
 

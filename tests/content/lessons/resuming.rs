@@ -93,7 +93,9 @@ fn with_run(player: &LessonPlayer, run: &Session) -> Query {
 #[test]
 fn a_record_keeps_its_answers_and_goals_when_paragraphs_are_added() {
     let work = |player: &LessonPlayer| {
-        Vec::from_iter(player.seen().into_iter().filter(|it| !matches!(it, ShownBlock::Plain(_))))
+        Vec::from_iter(
+            player.seen().iter().filter(|it| !matches!(it, ShownBlock::Plain(_))).cloned(),
+        )
     };
     for old in [OWN, include_str!("../../data/frozen/own-format5.md")] {
         let new = old.replace("```predict", "\nA new paragraph.\n\n```predict").replacen(

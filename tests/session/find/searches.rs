@@ -3,7 +3,7 @@
 use quorarium_core::catalog::{self, find_protocol};
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_core::tools::find_bug::counterexample::Counterexample;
-use quorarium_core::tools::find_bug::search::{CounterexampleSearch, Progress, milestones};
+use quorarium_core::tools::find_bug::search::{CounterexampleSearch, Progress};
 use quorarium_core::tools::find_bug::{Case, Credit, describe_violation};
 use quorarium_engine::protocol::rule::Switch;
 use std::fs;
@@ -123,7 +123,7 @@ fn every_counterexample_is_found_or_stored() {
             "{}",
             case.rule.id
         );
-        println!("{}: {:?}", case.rule.id, milestones(&progress.lengths));
+        println!("{}: {:?}", case.rule.id, progress.lengths);
         found += usize::from(!progress.is_stored || progress.lengths.len() > 1);
     }
     println!("{found} of {} counterexamples were found", cases().len());

@@ -21,7 +21,7 @@ mod message;
 mod node;
 mod protocol;
 pub mod quickjs;
-pub mod recording;
+pub(crate) mod recording;
 pub mod skeleton;
 mod telling;
 mod view;

@@ -1,7 +1,7 @@
 //! Compiles the text of a lesson: its front matter, prose and blocks. Every error has a line number.
 
 mod blocks;
-pub mod exercise;
+pub(crate) mod exercise;
 mod goal;
 mod invitation;
 mod lint;
@@ -130,7 +130,7 @@ pub fn read(text: &str) -> Result<Source, Vec<Diagnostic>> {
 }
 
 /// Reads a lesson whose exercises may keep their code in files.
-pub fn read_with(text: &str, beside: Beside) -> Result<Source, Vec<Diagnostic>> {
+pub(crate) fn read_with(text: &str, beside: Beside) -> Result<Source, Vec<Diagnostic>> {
     let text = &*normalize(text);
     let [(front, front_line), (body, first)] = split(text).map_err(|wrong| vec![wrong])?;
     let front_matter: FrontMatter = from_toml(front, front_line).map_err(|wrong| vec![wrong])?;

@@ -1,17 +1,17 @@
 //! Arranges the parts for each kind of cluster, and for a run over time.
 
 pub mod ballots;
-pub(super) mod certificates;
+mod certificates;
 pub mod description;
-pub mod etcd;
+mod etcd;
 pub mod invitation;
-pub mod members;
+mod members;
 pub mod plain;
-pub mod recipes;
-pub mod ring;
+mod recipes;
+mod ring;
 pub mod roll_call;
-pub(super) mod service;
+mod service;
 pub mod space_time;
 pub mod stage;
 pub mod timeline;
-pub(super) mod transaction;
+mod transaction;

@@ -1,7 +1,7 @@
 //! Writes shapes as SVG, with their styles.
 
 pub(super) mod css;
-pub(super) mod flatten;
+mod flatten;
 pub(crate) mod flip_book;
 pub mod stylesheet;
 pub mod svg;

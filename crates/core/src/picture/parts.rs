@@ -2,7 +2,7 @@
 
 pub(super) mod attachment;
 pub(super) mod client;
-pub mod count;
+pub(crate) mod count;
 pub(super) mod docks;
 pub(super) mod figures;
 pub(crate) mod font;
@@ -15,14 +15,14 @@ pub mod message;
 pub mod node;
 pub mod partition;
 pub(crate) mod pen;
-pub(super) mod ranking;
+mod ranking;
 pub(super) mod rivals;
-pub mod rows;
+pub(crate) mod rows;
 pub mod selection;
 pub(crate) mod sign;
 pub(super) mod table;
 pub(crate) mod tally;
 pub mod target;
-pub(super) mod values;
+mod values;
 pub mod viewpoint;
-pub(super) mod votes;
+mod votes;

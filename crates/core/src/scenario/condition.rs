@@ -142,7 +142,7 @@ impl Path {
     }
 
     /// Its name if it is nothing but a name.
-    pub fn bare_name(&self) -> Option<&str> {
+    pub(crate) fn bare_name(&self) -> Option<&str> {
         (self.tail.is_empty() && self.head.index.is_none()).then_some(&self.head.name)
     }
 }
@@ -233,7 +233,7 @@ impl FromStr for Expr {
 }
 
 /// The most levels of nested conditions; nobody reads deeper, and reading one uses the stack.
-pub const DEPTH_MAX: usize = 64;
+pub(crate) const DEPTH_MAX: usize = 64;
 
 impl Condition {
     /// True if the condition reads this global, such as `latency`.

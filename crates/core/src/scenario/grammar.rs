@@ -1,8 +1,8 @@
 //! The readers of statements. Their table is in `forms`.
 
 mod cluster;
-pub mod conditions;
-pub mod forms;
+pub(crate) mod conditions;
+pub(crate) mod forms;
 mod recovery;
 
 use self::forms::{FORMS, Form};

@@ -10,7 +10,7 @@ use quorarium_engine::protocol::domain::{Domain, Numbering, parse_zxid};
 
 impl Condition {
     /// The same condition with its nodes, ballots and zxids written as the variables hold them.
-    pub fn as_meant(&self, facts: &dyn Facts) -> Condition {
+    pub(crate) fn as_meant(&self, facts: &dyn Facts) -> Condition {
         let mut meant = self.clone();
         meant.respell(facts, false);
         meant

@@ -347,7 +347,7 @@ impl Statement {
     }
 
     /// The words of it that mean nodes.
-    pub fn nodes_mut(&mut self) -> Vec<&mut Word> {
+    pub(crate) fn nodes_mut(&mut self) -> Vec<&mut Word> {
         match self {
             Statement::Node(_, node)
             | Statement::Timeout { node, .. }

@@ -55,7 +55,7 @@ impl<'l> Unquoted<'l> {
     }
 
     /// The error for a command that has more than one possible meaning.
-    pub fn ambiguity(&self) -> Option<Diagnostic> {
+    pub(crate) fn ambiguity(&self) -> Option<Diagnostic> {
         let why = match split(self.command) {
             Err(_) => "its quotation mark is never closed".to_string(),
             Ok(_) if self.command.starts_with(opens_quote) => return None,

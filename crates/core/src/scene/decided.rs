@@ -17,7 +17,7 @@ pub(crate) fn is_same_entry(vocabulary: &Vocabulary, one: &LogCell, other: &LogC
 
 impl Scene {
     /// False for a protocol that stores writes without ever committing them.
-    pub fn has_commits(&self) -> bool {
+    pub(crate) fn has_commits(&self) -> bool {
         !self.vocabulary.decided.is_empty()
             && (self.has_leaders() || self.workload != Workload::Requests)
     }
@@ -59,7 +59,7 @@ impl Scene {
 
     /// The CSS classes of a copy of an entry. It is solid if it is decided, dashed if it is not, and plain in a protocol
     /// without commits. A lesson's open question hides that an `unlearned` value is chosen.
-    pub fn cell_class(&self, cell: &LogCell) -> String {
+    pub(crate) fn cell_class(&self, cell: &LogCell) -> String {
         let look = match self.is_decided(cell) {
             _ if !self.has_commits() => "plain",
             true if self.is_learned(cell) => "ok",

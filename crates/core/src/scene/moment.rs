@@ -67,7 +67,7 @@ pub(crate) fn held<'c>(count: Count, mut running: impl Iterator<Item = &'c Count
 
 impl Scene {
     /// The title of a tally, which says who counts: "A has counted".
-    pub fn tally_title(&self, count: &Count) -> String {
+    pub(crate) fn tally_title(&self, count: &Count) -> String {
         let node = count.owner.and_then(|owner| self.nodes.get(owner.index()));
         let counter = count.client.map(|it| it.to_string()).or(node.map(|it| it.name.clone()));
         match counter.filter(|_| !count.is_observed) {

@@ -256,12 +256,12 @@ impl<'s, S: Service> Outbox<'_, 's, S> {
     }
 
     /// A number above any that this node used before it restarted. Real programs derive it from the wall clock.
-    pub fn fresh_number(&self) -> u64 {
+    pub(crate) fn fresh_number(&self) -> u64 {
         self.step.number << 20
     }
 
     /// A short number that is unique to this step. Real programs use a random number instead.
-    pub fn unique_number(&self) -> u64 {
+    pub(crate) fn unique_number(&self) -> u64 {
         self.step.number
     }
 
@@ -276,7 +276,7 @@ impl<'s, S: Service> Outbox<'_, 's, S> {
     }
 
     /// The longest election timeout of the protocol.
-    pub fn election_timeout(&self) -> Micros {
+    pub(crate) fn election_timeout(&self) -> Micros {
         match self.step.environment.settings.iter().find(|(it, _)| it.name == "election-timeout") {
             Some((_, OptionValue::Range(range))) => *range.end(),
             _ => Micros::ZERO,
@@ -289,7 +289,7 @@ impl<'s, S: Service> Outbox<'_, 's, S> {
     }
 
     /// True if a rule is on.
-    pub fn enforces(&self, rule: &'static Rule) -> bool {
+    pub(crate) fn enforces(&self, rule: &'static Rule) -> bool {
         !self.rules_off().contains(&rule)
     }
 
@@ -332,14 +332,14 @@ impl<'s, S: Service> Outbox<'_, 's, S> {
     }
 
     /// Sets a timer, unless it was already running when this step began.
-    pub fn keep_timer(&mut self, timer: S::Timer, after: Micros) {
+    pub(crate) fn keep_timer(&mut self, timer: S::Timer, after: Micros) {
         if !self.step.clock.is_set(self.timer_index(timer)) {
             self.set_timer(timer, after);
         }
     }
 
     /// Sets a timer to an instant on this node's clock, or cancels it if `instant` is `None`.
-    pub fn wake_at(&mut self, timer: S::Timer, instant: Option<Micros>) {
+    pub(crate) fn wake_at(&mut self, timer: S::Timer, instant: Option<Micros>) {
         match instant {
             Some(instant) => self.set_timer(timer, instant.saturating_sub(self.now())),
             None => self.cancel_timer(timer),
@@ -347,7 +347,7 @@ impl<'s, S: Service> Outbox<'_, 's, S> {
     }
 
     /// Stops a timer.
-    pub fn cancel_timer(&mut self, timer: S::Timer) {
+    pub(crate) fn cancel_timer(&mut self, timer: S::Timer) {
         self.step.effects.push(Effect::CancelTimer(self.timer_index(timer)));
     }
 
@@ -399,7 +399,7 @@ impl<'s, S: Service> Outbox<'_, 's, S> {
     }
 
     /// On the leader, sends the next heartbeat immediately, so that the followers learn the commit index.
-    pub fn announce_commit(&mut self) {
+    pub(crate) fn announce_commit(&mut self) {
         let heartbeat = self.heartbeat_timer();
         if !self.inputs.iter().any(|input| matches!(input, Input::Timer(_))) {
             self.inputs.extend(heartbeat.map(Input::Timer));
@@ -426,7 +426,7 @@ impl<'w, S: Service> Nodes<'w, S> {
     }
 
     /// True if a node's clock has not always run at rate 1.
-    pub fn is_skewed(&self, node: NodeId) -> bool {
+    pub(crate) fn is_skewed(&self, node: NodeId) -> bool {
         self.witness.time_at(node) != self.witness.now().1
     }
 
@@ -441,7 +441,7 @@ macro_rules! invariants {
     ($($constant:ident $name:literal, $section:literal, $says:literal;)*) => {
         $(const $constant: &str = $name;)*
         /// The invariants, in order.
-        pub const INVARIANTS: &[&Invariant] = &[$(&Invariant { name: $name, section: $section, description: $says }),*];
+        pub(crate) const INVARIANTS: &[&Invariant] = &[$(&Invariant { name: $name, section: $section, description: $says }),*];
     };
 }
 pub(super) use invariants;

@@ -27,7 +27,7 @@ mod copies;
 mod design_choices;
 mod headlines;
 mod invariants;
-pub mod kubernetes;
+pub(crate) mod kubernetes;
 mod lessor;
 mod locks;
 mod membership;

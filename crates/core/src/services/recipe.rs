@@ -3,10 +3,10 @@
 //! This module has the parts that all services share: the commands, a client's belief, the [`resource`] that a lock
 //! protects, and the [`observer`] that checks beliefs against the service. Each service defines its recipes' requests.
 
-pub mod observer;
+pub(crate) mod observer;
 pub mod resource;
-pub mod rules;
-pub mod view;
+pub(crate) mod rules;
+pub(crate) mod view;
 
 use super::contract::{Outbox, Service, Text};
 use super::words::{Parsed, Words};
@@ -37,10 +37,10 @@ pub static WORK: OptionSpec = OptionSpec {
 };
 
 /// The delay before a recipe starts again after losing its session.
-pub const BEGIN_ANEW: Micros = Micros::from_millis(200);
+pub(crate) const BEGIN_ANEW: Micros = Micros::from_millis(200);
 
 /// The commands of random runs in which all clients want one lock.
-pub const CONTENTION: &[&str] =
+pub(crate) const CONTENTION: &[&str] =
     &["recipe lock /l", "recipe lock /l", "recipe use", "recipe use", "recipe release"];
 
 /// The recipes.
@@ -86,7 +86,7 @@ impl Kind {
     }
 
     /// True if it has a holder.
-    pub fn is_lock(self) -> bool {
+    pub(crate) fn is_lock(self) -> bool {
         self.has_line() || matches!(self, Kind::SimpleLock | Kind::Controller)
     }
 }
@@ -101,7 +101,7 @@ pub struct Recipe {
 
 impl Recipe {
     /// True if both recipes contend for the same lock.
-    pub fn contends_with(&self, other: &Recipe) -> bool {
+    pub(crate) fn contends_with(&self, other: &Recipe) -> bool {
         self.kind.is_lock()
             && other.kind.is_lock()
             && self.path == other.path
@@ -241,7 +241,7 @@ impl Belief {
     }
 
     /// Handles losing or regaining the connection to the service, within one session.
-    pub fn on_contact<S: Service>(&mut self, is_connected: bool, out: &mut Outbox<S>) {
+    pub(crate) fn on_contact<S: Service>(&mut self, is_connected: bool, out: &mut Outbox<S>) {
         let Some(Recipe { path, .. }) = &self.recipe else { return };
 
         match self.lock {
@@ -295,7 +295,7 @@ impl Belief {
     }
 
     /// Checks the lock, and works until the timer fires. The work ends with a write.
-    pub fn begin_work<S: Service>(&mut self, timer: S::Timer, out: &mut Outbox<S>) {
+    pub(crate) fn begin_work<S: Service>(&mut self, timer: S::Timer, out: &mut Outbox<S>) {
         // Only the holder may write, and all that the client can check is its own belief.
         let (Lock::Held, Some(recipe), Some((_, token))) = (self.lock, &self.recipe, &self.own)
         else {
@@ -325,7 +325,7 @@ impl Belief {
     }
 
     /// Finishes the work, and returns the write to send, with the token from when the work began.
-    pub fn end_work<S: Service>(&mut self, out: &mut Outbox<S>) -> Option<Write> {
+    pub(crate) fn end_work<S: Service>(&mut self, out: &mut Outbox<S>) -> Option<Write> {
         let write = self.work.take()?;
 
         // Checking the lock again would not make the write safe, because the client could be paused
@@ -353,9 +353,9 @@ impl Belief {
 }
 
 /// The reasons why a recipe cannot be started, and why it cannot be ended.
-pub const IS_BUSY: &str =
+pub(crate) const IS_BUSY: &str =
     msg!("can run only one recipe at a time, so release the current one first");
-pub const IS_IDLE: &str = msg!("is not running a recipe");
+pub(crate) const IS_IDLE: &str = msg!("is not running a recipe");
 
 /// Reports that a recipe ignores a command that is not possible in its current state, such as
 /// starting a second recipe, or using a lock that the client does not hold.

@@ -2,7 +2,7 @@
 
 pub mod code;
 pub(crate) mod given;
-pub(super) mod impossible_start;
+mod impossible_start;
 mod naming;
 pub mod open;
 pub mod recording;

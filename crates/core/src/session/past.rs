@@ -3,8 +3,8 @@
 pub mod bookmark;
 pub mod causal_past;
 pub mod client_history;
-pub mod command_outcome;
+pub(crate) mod command_outcome;
 pub mod cost;
-pub(super) mod departure;
-pub mod leadership;
+mod departure;
+pub(crate) mod leadership;
 pub(crate) mod transitions;

@@ -1,8 +1,8 @@
 //! Resolves the words of statements and conditions to the nodes, messages and values of a run.
 
 pub(crate) mod divergence;
-pub(super) mod excerpt;
-pub mod facts;
+mod excerpt;
+pub(crate) mod facts;
 pub(super) mod lie;
 pub mod moves;
 pub(crate) mod recovery;

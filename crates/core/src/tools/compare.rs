@@ -52,7 +52,7 @@ use quorarium_engine::sim::history::{AnnotationKind, Record};
 use quorarium_engine::translation::{lookup, tr};
 
 /// The maximum number of columns, which is as many as fit side by side.
-pub const COLUMNS_MAX: usize = 3;
+pub(crate) const COLUMNS_MAX: usize = 3;
 
 /// The maximum number of steps in each column.
 pub const STEPS_MAX: u64 = 10_000;

@@ -16,7 +16,7 @@ mod formula;
 pub mod measurement;
 pub mod plot;
 mod read;
-pub mod run;
+mod run;
 pub mod still;
 pub mod strip;
 
@@ -153,7 +153,7 @@ impl Experiment {
     }
 
     /// The unit of the values, or `None` unless all of them are numbers.
-    pub fn axis_unit(&self) -> Option<&'static str> {
+    pub(crate) fn axis_unit(&self) -> Option<&'static str> {
         let units = self.values.iter().map(|it| quantity(&it.value.text).map(|(_, unit)| unit));
         units.reduce(|a, b| a.and(b))?
     }

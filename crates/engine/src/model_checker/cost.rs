@@ -35,7 +35,7 @@ impl Cost {
         Cost { steps, bounded, total: self.total.min(other.total) }
     }
 
-    pub fn is_at_most(self, other: Cost) -> bool {
+    pub(crate) fn is_at_most(self, other: Cost) -> bool {
         (self.steps & !other.steps | self.bounded & !other.bounded) == 0
             && self.total <= other.total
     }

@@ -143,12 +143,12 @@ impl Graph {
     }
 
     /// The last transition of the cheapest way to a local state.
-    pub fn way_to(&self, local: u32) -> Option<u32> {
+    pub(crate) fn way_to(&self, local: u32) -> Option<u32> {
         self.locals[local as usize].cheapest?.1
     }
 
     /// Some transitions, and those of the cheapest ways to them.
-    pub fn with_causes(&self, tables: &Tables, mut transitions: Vec<u32>) -> Vec<u32> {
+    pub(crate) fn with_causes(&self, tables: &Tables, mut transitions: Vec<u32>) -> Vec<u32> {
         let mut next = 0;
         while let Some(transition) = transitions.get(next).map(|it| tables.step(*it)) {
             let sent = transition.heard.and_then(|it| self.letters[it as usize].cheapest?.1);

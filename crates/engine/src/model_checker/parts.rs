@@ -121,7 +121,7 @@ impl Parts {
     }
 
     /// The numbers of the world's nodes, followed by those of its messages.
-    pub fn of_world(&mut self) -> Vec<u32> {
+    pub(crate) fn of_world(&mut self) -> Vec<u32> {
         let (world, renamings) = (self.world.clone(), self.renamings.clone());
         let mut numbers = Vec::new();
         for me in world.cluster().nodes() {

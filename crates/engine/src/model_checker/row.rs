@@ -56,14 +56,14 @@ impl Row {
         }
     }
 
-    pub fn put_local(&mut self, tables: &Tables, number: u32) {
+    pub(crate) fn put_local(&mut self, tables: &Tables, number: u32) {
         let local = tables.local(number);
         let before = std::mem::replace(&mut self.parts[local.node.index()], number);
         self.subtract(&tables.local(before).digests);
         self.add(&local.digests);
     }
 
-    pub fn put_memory(&mut self, tables: &Tables, memory: u32) {
+    pub(crate) fn put_memory(&mut self, tables: &Tables, memory: u32) {
         if memory != self.memory {
             self.subtract(&tables.memories[self.memory as usize].digests);
             self.add(&tables.memories[memory as usize].digests);

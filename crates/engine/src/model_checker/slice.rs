@@ -76,7 +76,7 @@ impl Slices {
     }
 
     /// The most memory that they take for a local state whose node can receive this many letters.
-    pub fn bytes_per_local(letters: usize) -> usize {
+    pub(crate) fn bytes_per_local(letters: usize) -> usize {
         (letters / 64 + 1) * size_of::<u64>() * (1 << KINDS.len())
     }
 
@@ -133,12 +133,12 @@ impl Slice {
         Slice { useless, live, width, bits, goals: Vec::new() }
     }
 
-    pub fn is_useless(&self, transition: u32) -> bool {
+    pub(crate) fn is_useless(&self, transition: u32) -> bool {
         self.useless.get(transition as usize) == Some(&true)
     }
 
     /// True if a letter is dead while its receiver is in a local state.
-    pub fn is_dead(&self, local: u32, letter: u32) -> bool {
+    pub(crate) fn is_dead(&self, local: u32, letter: u32) -> bool {
         let Some(bit) = self.bits.get(letter as usize) else { return false };
         let word = self.live.get(local as usize * self.width + bit / 64);
         word.is_some_and(|word| word >> (bit % 64) & 1 == 0)

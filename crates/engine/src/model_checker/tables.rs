@@ -143,19 +143,19 @@ impl Tables {
     }
 
     /// The node that a transition elects, if any.
-    pub fn elected_by(&self, transition: &Transition) -> Option<NodeId> {
+    pub(crate) fn elected_by(&self, transition: &Transition) -> Option<NodeId> {
         let after = self.local(transition.after);
         (after.is_elected && !self.local(transition.before).is_elected).then_some(after.node)
     }
 
     /// The key of a joint step. No peer reacts to a crash, so its key leaves them out.
-    pub fn joint_key(&self, transition: u32, connections: u32, nodes: &[u32]) -> u64 {
+    pub(crate) fn joint_key(&self, transition: u32, connections: u32, nodes: &[u32]) -> u64 {
         let is_crash = matches!(self.step(transition).step, Move::Crash(_));
         shared_key(key(transition, connections), if is_crash { &[] } else { nodes })
     }
 
     /// The step number of a coarse step, which is added if it is new.
-    pub fn add_pair(&mut self, pair: [u32; 2]) -> u32 {
+    pub(crate) fn add_pair(&mut self, pair: [u32; 2]) -> u32 {
         let number = PAIRS + self.pairs.len() as u32;
         if self.pair_numbers.put(key(pair[0], pair[1]), number) {
             self.pairs.push(pair);

@@ -42,7 +42,7 @@ impl Ghosts {
     }
 
     /// False if nothing that the search looks for depends on the ghost variables, which then need not tell states apart.
-    pub fn are_needed(&self) -> bool {
+    pub(crate) fn are_needed(&self) -> bool {
         !self.failures.is_empty() || self.reads_chosen
     }
 
@@ -65,7 +65,7 @@ impl Ghosts {
         self.failures.iter().any(|(failure, _)| *failure == Failure::LostWrite)
     }
 
-    pub fn note_answered(&mut self, transition: u32, writes: Vec<Operation>) {
+    pub(crate) fn note_answered(&mut self, transition: u32, writes: Vec<Operation>) {
         if !writes.is_empty() && self.counts_answers() {
             self.answered.push((transition, writes));
         }
@@ -84,7 +84,7 @@ impl Ghosts {
 }
 
 impl Parts {
-    pub fn add_first_memory(&mut self) {
+    pub(crate) fn add_first_memory(&mut self) {
         let answered = self.ghosts.counts_answers().then(|| answered_writes(&self.world));
         let twins = vec![self.world.ghost().clone(); self.renamings.len()];
         self.add_memory(twins, answered.unwrap_or_default());

@@ -16,14 +16,14 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 /// See [`Keepalive`].
-pub static KEEPALIVE: OptionSpec = OptionSpec {
+pub(crate) static KEEPALIVE: OptionSpec = OptionSpec {
     name: "keepalive",
     kind: OptionKind::Word(&["range", "packed", "sleep", "store"]),
     default: "store",
     description: "How followers learn that their leader is still alive.",
 };
 /// CockroachDB detects a stale route by the key, and TiKV by the epoch.
-pub static STALE_ROUTE: OptionSpec = OptionSpec {
+pub(crate) static STALE_ROUTE: OptionSpec = OptionSpec {
     name: "stale-route",
     kind: OptionKind::Word(&["key", "epoch"]),
     default: "key",
@@ -44,35 +44,35 @@ static LOAD: OptionSpec = OptionSpec {
     description: "Whether the load consists of writes or reads.",
 };
 /// PD waits 30 minutes, CockroachDB 5.
-pub static DEAD_AFTER: OptionSpec = OptionSpec {
+pub(crate) static DEAD_AFTER: OptionSpec = OptionSpec {
     name: "dead-after",
     kind: OptionKind::Length { least: SECOND },
     default: "1800s",
     description: "How long a store must be unresponsive before the allocator replaces that store's replicas.",
 };
 /// TiKV's limit, which counts only reads. CockroachDB splits by CPU time by default, and at 2,500 if it is set to count requests.
-pub static SPLIT_RATE: OptionSpec = OptionSpec {
+pub(crate) static SPLIT_RATE: OptionSpec = OptionSpec {
     name: "split-rate",
     kind: OptionKind::Rate,
     default: "3000/s",
     description: "A range is split if it exceeds this request rate for 10 s. A rate of 0/s turns load-based splitting off.",
 };
 /// In KB. This was TiKV's default before version 8.4.
-pub static SPLIT_SIZE: OptionSpec = OptionSpec {
+pub(crate) static SPLIT_SIZE: OptionSpec = OptionSpec {
     name: "split-size",
     kind: OptionKind::Count { least: 1, most: 1_000_000 },
     default: "96000",
     description: "The size of the left range after a split. A range is split when it grows to 1.5 times this size.",
 };
 /// In KB.
-pub static VALUE_SIZE: OptionSpec = OptionSpec {
+pub(crate) static VALUE_SIZE: OptionSpec = OptionSpec {
     name: "value-size",
     kind: OptionKind::Count { least: 1, most: 1_000_000 },
     default: "1",
     description: "How much each key adds to the size of its range.",
 };
 /// The default is PD's: one hour.
-pub static MERGE_AFTER: OptionSpec = OptionSpec {
+pub(crate) static MERGE_AFTER: OptionSpec = OptionSpec {
     name: "merge-after",
     kind: OptionKind::LengthOrOff { least: SECOND },
     default: "3600s",
@@ -129,7 +129,7 @@ pub enum Keepalive {
 
 impl Keepalive {
     /// True if idle ranges quiesce.
-    pub fn sleeps(self) -> bool {
+    pub(crate) fn sleeps(self) -> bool {
         matches!(self, Keepalive::Sleep | Keepalive::Store)
     }
 }
@@ -209,7 +209,7 @@ impl Options {
     }
 
     /// True if the load reads its keys instead of writing them.
-    pub fn load_reads(&self) -> bool {
+    pub(crate) fn load_reads(&self) -> bool {
         self.settings.word(&LOAD) == "reads"
     }
 

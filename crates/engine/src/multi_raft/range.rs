@@ -94,7 +94,7 @@ impl Replica {
     }
 
     /// Reschedules a timer, if it is set.
-    pub fn move_timer(&mut self, timer: RaftTimer, due: Micros) {
+    pub(crate) fn move_timer(&mut self, timer: RaftTimer, due: Micros) {
         if self.is_set(timer) {
             self.timers[timer as usize] = due;
         }
@@ -116,7 +116,7 @@ impl Replica {
     }
 
     /// The replica's keys and values from a key on.
-    pub fn pairs_from(&self, start: &str) -> Pairs {
+    pub(crate) fn pairs_from(&self, start: &str) -> Pairs {
         self.map
             .pairs()
             .range(start.to_string()..)
@@ -167,16 +167,16 @@ impl Range {
         self.replicas.iter().enumerate().map(|(index, replica)| (NodeId(index as u8), replica))
     }
 
-    pub fn store_of(&self, node: NodeId) -> StoreId {
+    pub(crate) fn store_of(&self, node: NodeId) -> StoreId {
         self.replicas[node.index()].store
     }
 
-    pub fn stores_of(&self, nodes: NodeSet) -> StoreSet {
+    pub(crate) fn stores_of(&self, nodes: NodeSet) -> StoreSet {
         nodes.iter().map(|node| self.store_of(node)).collect()
     }
 
     /// The store that leads it, as far as the allocator knows.
-    pub fn led_by(&self) -> Option<StoreId> {
+    pub(crate) fn led_by(&self) -> Option<StoreId> {
         self.leader.map(|(node, _)| self.store_of(node))
     }
 

@@ -152,7 +152,7 @@ impl Need {
     pub const SLOW_DISK: Need = Need::setting(msg!("if an fsync takes time"), "disk", "10ms");
 
     /// The need of a rule that is about a leader's own fsync.
-    pub const PARALLEL_DISK: Need =
+    pub(crate) const PARALLEL_DISK: Need =
         Need::setting(msg!("if the leader replicates during its own fsync"), "parallel-disk", "on");
 
     /// A need that an option meets with this value.

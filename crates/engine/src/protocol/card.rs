@@ -89,13 +89,17 @@ impl Card {
     }
 
     /// Adds the first few of `count` entries.
-    pub fn with_cells(mut self, count: usize, cells: &mut dyn Iterator<Item = LogCell>) -> Card {
+    pub(crate) fn with_cells(
+        mut self,
+        count: usize,
+        cells: &mut dyn Iterator<Item = LogCell>,
+    ) -> Card {
         self.cells.extend(cells.take(CELLS));
         Card { more_cells: count.saturating_sub(CELLS), ..self }
     }
 
     /// Adds one entry.
-    pub fn with_cell(self, cell: LogCell) -> Card {
+    pub(crate) fn with_cell(self, cell: LogCell) -> Card {
         Card { cells: vec![cell], ..self }
     }
 }

@@ -129,7 +129,7 @@ impl Cluster {
 
     /// The highest proposal number that was given without its proposer, or 0. Any node may have used it, so every node picks
     /// a higher round.
-    pub fn given_round(&self) -> u64 {
+    pub(crate) fn given_round(&self) -> u64 {
         self.given_round
     }
 
@@ -403,7 +403,7 @@ impl NodeSet {
     }
 
     /// All subsets, including the whole set and the empty set.
-    pub fn subsets(self) -> impl Iterator<Item = NodeSet> {
+    pub(crate) fn subsets(self) -> impl Iterator<Item = NodeSet> {
         let next = move |some: &u32| some.checked_sub(1).map(|less| less & self.0);
         std::iter::successors(Some(self.0), next).map(NodeSet)
     }

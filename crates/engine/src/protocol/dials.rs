@@ -58,7 +58,7 @@ impl Dial {
     };
 
     /// The range of the usual election timer.
-    pub const ELECTION_TIMEOUT: Dial = Dial {
+    pub(crate) const ELECTION_TIMEOUT: Dial = Dial {
         name: msg!("Timeout"),
         options: &["election-timeout"],
         positions: &[

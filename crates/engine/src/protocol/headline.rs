@@ -199,24 +199,8 @@ pub enum CountKind {
 }
 
 impl Count {
-    /// Counts the nodes that a node has heard from, and marks those whose replies have not arrived yet. `enough` completes a
-    /// sentence that starts with the size of a majority, as in "needed to commit".
-    pub fn heard(what: &str, known: NodeSet, done: NodeSet, of: usize, enough: &str) -> Count {
-        Count::toward(what, known, done, of, &format!("{{n}} {enough}."))
-    }
-
-    /// Like [`Count::heard`], but `enough` is a whole sentence, so that it can be translated. `{n}` is the size of a majority.
-    pub(crate) fn toward(
-        what: &str,
-        known: NodeSet,
-        done: NodeSet,
-        of: usize,
-        enough: &str,
-    ) -> Count {
-        Count::toward_quorum(what, known, done, (of / 2 + 1, of), enough)
-    }
-
-    /// Like [`Count::toward`], for a quorum of `needed` out of `of` nodes.
+    /// Counts the nodes that a node has heard from, and marks those whose replies have not arrived yet. A quorum is `needed` out
+    /// of `of` nodes. `enough` is a sentence, in which `{n}` is the size of the quorum.
     pub(crate) fn toward_quorum(
         what: &str,
         known: NodeSet,
@@ -280,7 +264,7 @@ impl Count {
     }
 
     /// Sets the phases.
-    pub fn with_checklist(self, checklist: Checklist) -> Count {
+    pub(crate) fn with_checklist(self, checklist: Checklist) -> Count {
         Count { checklist: Some(checklist), ..self }
     }
 
@@ -311,7 +295,7 @@ impl Count {
     }
 
     /// Makes this a count for a leader that drives the protocol's phases.
-    pub fn for_leader(self, leader: NodeId) -> Count {
+    pub(crate) fn for_leader(self, leader: NodeId) -> Count {
         Count { hub: Some(leader), ..self }
     }
 
@@ -459,7 +443,7 @@ impl<'a, P: Protocol> Present<'a, P> {
 }
 
 /// Too few voters are running to commit, or to elect a leader while there is none.
-pub fn too_few_run<P: Protocol>(now: &Present<P>) -> Option<HeadlineFacts> {
+pub(crate) fn too_few_run<P: Protocol>(now: &Present<P>) -> Option<HeadlineFacts> {
     let running: NodeSet = now.running().map(|(node, _)| node).collect();
     let could_lead = |node: NodeId| {
         let members = now.membership_at(node);
@@ -483,7 +467,7 @@ pub fn compete<P: Protocol>(now: &Present<P>, candidates: NodeSet) -> Option<Hea
 }
 
 /// A stale leader is still acting, although a new one has been elected and can commit.
-pub fn leads_no_more<P: Protocol>(now: &Present<P>) -> Option<HeadlineFacts> {
+pub(crate) fn leads_no_more<P: Protocol>(now: &Present<P>) -> Option<HeadlineFacts> {
     let (leader, _) = now.leader()?;
     let (old, _) = now.leaders().find(|(node, _)| *node != leader)?;
     let replies = |node: &NodeId| !now.cuts.contains(&(*node, leader));
@@ -517,14 +501,14 @@ pub fn is_deposed<P: Protocol>(now: &Present<P>) -> Option<HeadlineFacts> {
 }
 
 /// The leader cannot reach any other node.
-pub fn leads_alone<P: Protocol>(now: &Present<P>) -> Option<HeadlineFacts> {
+pub(crate) fn leads_alone<P: Protocol>(now: &Present<P>) -> Option<HeadlineFacts> {
     let (leader, _) = now.leader()?;
     let needs_no_other = now.membership_at(leader).has_quorum(Commit, leader.into());
     if now.is_alone(leader) && !needs_no_other { now.claim(facts![leader]) } else { None }
 }
 
 /// The leader cannot reach a commit quorum.
-pub fn leads_too_few<P: Protocol>(now: &Present<P>) -> Option<HeadlineFacts> {
+pub(crate) fn leads_too_few<P: Protocol>(now: &Present<P>) -> Option<HeadlineFacts> {
     let (leader, _) = now.leader()?;
     if now.reaches_quorum(leader, Commit) { None } else { now.claim(facts![leader]) }
 }
@@ -652,11 +636,5 @@ impl More {
             Some([_, plural]) => fill(plural, &[&in_words(count)]),
             None => format!("{} more {noun}s", in_words(count)),
         }
-    }
-
-    /// How many more are needed for a majority, or `None` if there is one already.
-    pub fn for_majority(have: NodeSet, size: usize, what: &'static str) -> Option<More> {
-        let missing = (size / 2 + 1).checked_sub(have.len())?;
-        (missing > 0).then_some(More(missing, what))
     }
 }

@@ -67,7 +67,11 @@ impl KeyMoment {
     }
 
     /// Sets the sentence that is true only at its own step.
-    pub fn with_detail(self, says: &'static str, asserts: &'static [Assertion]) -> KeyMoment {
+    pub(crate) fn with_detail(
+        self,
+        says: &'static str,
+        asserts: &'static [Assertion],
+    ) -> KeyMoment {
         KeyMoment { detail: Some(Phrase { says, asserts }), ..self }
     }
 

@@ -41,7 +41,7 @@ impl Leadership {
     };
 
     /// Nodes with a fixed role, such as proposers or a coordinator, direct the others.
-    pub const FIXED_ROLES: Leadership =
+    pub(crate) const FIXED_ROLES: Leadership =
         Leadership { direction: Direction::Led, ..Leadership::LEADERLESS };
 
     /// One node leads, and another takes over if it fails.

@@ -226,7 +226,7 @@ impl Settings {
     }
 
     /// True while no option has been set, so that no extension is on. This is faster than checking each option.
-    pub fn are_defaults(&self) -> bool {
+    pub(crate) fn are_defaults(&self) -> bool {
         !self.has_changed
     }
 

@@ -272,17 +272,22 @@ impl<'a, P: Protocol> Outbox<'a, P> {
     }
 
     /// Tells the observers that a primary sends a command for the first time.
-    pub fn note_broadcast(&mut self, origin: Origin) {
+    pub(crate) fn note_broadcast(&mut self, origin: Origin) {
         self.effects.push(Effect::NoteBroadcast { origin });
     }
 
     /// Tells the observers that a leader's entries replace these entries of this node's log.
-    pub fn note_overwrite(&mut self, leader: NodeId, rule: &'static Rule, entries: Vec<LostEntry>) {
+    pub(crate) fn note_overwrite(
+        &mut self,
+        leader: NodeId,
+        rule: &'static Rule,
+        entries: Vec<LostEntry>,
+    ) {
         self.note_removal(Overwrite::new(self.me, leader, rule, entries));
     }
 
     /// Tells the observers that this node cuts these entries off its log, because a leader lacks them.
-    pub fn note_truncation(
+    pub(crate) fn note_truncation(
         &mut self,
         leader: NodeId,
         rule: &'static Rule,

@@ -38,7 +38,7 @@ pub struct PhaseOutcome {
 
 impl MessagePhase {
     /// A client's request, in a protocol that declares no phase for it.
-    pub const REQUEST: MessagePhase =
+    pub(crate) const REQUEST: MessagePhase =
         MessagePhase::new(msg!("Request"), msg!("{sender} sends a command"), &["Request"]);
 
     /// The reply to a client, in a protocol that declares no phase for it.
@@ -62,7 +62,7 @@ impl MessagePhase {
     }
 
     /// The same phase, for a protocol whose heartbeats share their kind with other messages.
-    pub const fn for_heartbeats(self) -> MessagePhase {
+    pub(crate) const fn for_heartbeats(self) -> MessagePhase {
         MessagePhase { is_for_heartbeats: true, ..self }
     }
 
@@ -72,7 +72,11 @@ impl MessagePhase {
     }
 
     /// Like [`MessagePhase::deciding`], for a quorum that no node can see.
-    pub const fn deciding_unseen(self, count: CountKind, word: &'static str) -> MessagePhase {
+    pub(crate) const fn deciding_unseen(
+        self,
+        count: CountKind,
+        word: &'static str,
+    ) -> MessagePhase {
         MessagePhase { outcome: Some(PhaseOutcome { count, is_observed: true, word }), ..self }
     }
 

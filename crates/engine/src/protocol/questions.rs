@@ -38,7 +38,7 @@ pub struct Questions {
 
 impl Questions {
     /// The facts of a protocol that can be asked only about its invariants.
-    pub const INVARIANTS_ONLY: Questions = Questions {
+    pub(crate) const INVARIANTS_ONLY: Questions = Questions {
         names: &[],
         log_variable: "log",
         snapshot_index: None,
@@ -119,7 +119,7 @@ impl Outcome {
     };
 
     /// The question whether replicas differ, with the condition that they do.
-    pub const fn replicas_differ(condition: &'static str) -> Outcome {
+    pub(crate) const fn replicas_differ(condition: &'static str) -> Outcome {
         Outcome {
             id: "replicas-differ",
             sentence: msg!("Can two replicas store different values?"),

@@ -143,7 +143,7 @@ impl<T: Clone + Hash> SharedVec<T> {
     }
 
     /// The digest of the first `len` items, or of all items if there are fewer.
-    pub fn prefix_digest(&self, len: usize) -> u64 {
+    pub(crate) fn prefix_digest(&self, len: usize) -> u64 {
         match len.checked_sub(1) {
             _ if len >= self.len => self.digest,
             Some(last) => self.item(last).map_or(0, |item| item.prefix),

@@ -51,7 +51,7 @@ impl TimerSpec {
     }
 
     /// The same timer as the one with which a follower waits for its leader, for as long as an option says.
-    pub const fn watching_leader(self, option: &'static str) -> TimerSpec {
+    pub(crate) const fn watching_leader(self, option: &'static str) -> TimerSpec {
         TimerSpec { option: Some(option), watches_leader: true, ..self }
     }
 

@@ -8,7 +8,7 @@ use std::fmt;
 pub const COUNTER_MAX: u64 = 1_000_000_000;
 
 /// Reads a number that protocols count up; `what` is its name in the error.
-pub fn parse_counter(text: &str, what: &str) -> Result<u64, String> {
+pub(crate) fn parse_counter(text: &str, what: &str) -> Result<u64, String> {
     let number = text.parse().ok().filter(|number| *number <= COUNTER_MAX);
     number.ok_or_else(|| {
         format!(

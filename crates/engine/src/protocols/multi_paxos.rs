@@ -42,24 +42,24 @@
 //! too early.
 
 mod about;
-pub mod acceptor;
+mod acceptor;
 mod counts;
-pub mod design_choices;
-pub mod election;
+mod design_choices;
+mod election;
 mod given;
 mod group_digests;
 mod headlines;
-pub mod inspect;
-pub mod invariants;
-pub mod learning;
+mod inspect;
+mod invariants;
+mod learning;
 pub mod message;
 mod moments;
 pub mod node;
-pub mod options;
+mod options;
 mod profile;
 mod questions;
 mod quorums;
-pub mod replication;
+mod replication;
 mod rounds;
 pub mod rules;
 pub mod slots;

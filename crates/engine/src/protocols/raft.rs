@@ -34,36 +34,36 @@
 //! The extensions are off by default, and the membership changes only on request. Without them, a run follows Figure 2.
 
 mod about;
-pub mod append_entries;
+mod append_entries;
 mod card;
 mod catch_up;
 mod commit;
 pub(super) mod counts;
-pub mod design_choices;
-pub mod election;
+mod design_choices;
+mod election;
 mod given;
 mod headlines;
-pub mod inspect;
+mod inspect;
 pub mod invariants;
 mod lies;
 pub mod log;
-pub mod membership;
+mod membership;
 pub mod message;
 mod moments;
 pub mod node;
-pub mod options;
+pub(crate) mod options;
 mod persistence;
-pub mod pre_vote;
+mod pre_vote;
 mod profile;
 mod questions;
 mod quorums;
-pub mod reads;
+mod reads;
 mod recovery;
-pub mod replication;
+mod replication;
 mod rounds;
 pub mod rules;
-pub mod snapshot;
+mod snapshot;
 mod theorems;
-pub mod transfer;
+mod transfer;
 
 pub use node::Raft;

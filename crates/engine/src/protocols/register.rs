@@ -18,15 +18,15 @@
 //! its rule for applying updates by timestamp is used; its majority vote is left out, on purpose.
 
 mod about;
-pub mod design_choices;
+mod design_choices;
 mod headlines;
-pub mod inspect;
-pub mod invariants;
-pub mod message;
+mod inspect;
+mod invariants;
+mod message;
 pub mod node;
 mod profile;
 mod questions;
-pub mod rules;
+mod rules;
 mod theorems;
 
 pub use node::Register;

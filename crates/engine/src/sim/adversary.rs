@@ -23,7 +23,7 @@ const TRIED_MAX: usize = 300;
 const ACCEPTED: &str = "Accepted";
 
 /// The most steps of a run that is left to chance.
-pub const CHANCE_MAX: usize = 2_000;
+pub(crate) const CHANCE_MAX: usize = 2_000;
 
 /// A way to a decision.
 #[derive(Clone, Debug)]

@@ -127,7 +127,12 @@ impl Clients {
     }
 
     /// Records that the last command is sent again, to `target`.
-    pub fn ask_again(&mut self, client: ClientId, target: NodeId, step: u64) -> Option<&Client> {
+    pub(crate) fn ask_again(
+        &mut self,
+        client: ClientId,
+        target: NodeId,
+        step: u64,
+    ) -> Option<&Client> {
         let state = self.clients.get_mut(&client)?;
         self.asked.insert(client, target);
         state.target = target;
@@ -136,7 +141,7 @@ impl Clients {
     }
 
     /// Sets the time of a client's next retry.
-    pub fn set_retry(&mut self, client: ClientId, retry: Option<(Micros, u64)>) {
+    pub(crate) fn set_retry(&mut self, client: ClientId, retry: Option<(Micros, u64)>) {
         if let Some(state) = self.clients.get_mut(&client) {
             state.retry = retry;
         }

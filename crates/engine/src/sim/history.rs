@@ -26,7 +26,7 @@ use branches::Branches;
 pub const CHECKPOINT_EVERY: u64 = 384;
 
 /// The name of the first branch.
-pub const MAIN: &str = "main";
+pub(crate) const MAIN: &str = "main";
 
 /// The default name of a branch that an action in the past opens.
 const WHAT_IF: &str = "what if";

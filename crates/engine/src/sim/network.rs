@@ -28,14 +28,14 @@ pub static LOSS: OptionSpec = OptionSpec {
     description: "The percentage of messages that are lost.",
 };
 /// Share of messages doubled.
-pub static DUPLICATE: OptionSpec = OptionSpec {
+pub(crate) static DUPLICATE: OptionSpec = OptionSpec {
     name: "duplicate",
     kind: OptionKind::Share,
     default: "0%",
     description: "The percentage of messages that are delivered twice.",
 };
 /// The order in which messages arrive.
-pub static ORDER: OptionSpec = OptionSpec {
+pub(crate) static ORDER: OptionSpec = OptionSpec {
     name: "order",
     kind: OptionKind::Word(&["random", "fifo"]),
     default: "random",
@@ -56,7 +56,7 @@ pub static CLIENT_NETWORK: OptionSpec = OptionSpec {
     description: "Whether client requests and replies cross the network like other messages. If this option is off, they arrive instantly.",
 };
 /// The time after which a client retries by itself.
-pub static CLIENT_RETRY: OptionSpec = OptionSpec {
+pub(crate) static CLIENT_RETRY: OptionSpec = OptionSpec {
     name: "client-retry",
     kind: OptionKind::LengthOrOff { least: MIN_TIMER },
     default: "off",
@@ -266,7 +266,7 @@ impl Links {
     }
 
     /// Breaks the connection of these two.
-    pub fn break_connection(&mut self, a: NodeId, b: NodeId) {
+    pub(crate) fn break_connection(&mut self, a: NodeId, b: NodeId) {
         self.broken.insert(pair(a, b), ());
     }
 
@@ -283,7 +283,7 @@ impl Links {
 
     /// The endpoints that have not noticed that their connection is broken, although their link is not cut. Each comes with
     /// its peer.
-    pub fn unaware(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
+    pub(crate) fn unaware(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
         let ends = self.broken.keys().flat_map(|(a, b)| [(*a, *b), (*b, *a)]);
         ends.filter(|(me, peer)| {
             !self.noticed.contains_key(&(*me, *peer)) && self.is_whole(*me, *peer)
@@ -291,7 +291,7 @@ impl Links {
     }
 
     /// True if some connection is broken.
-    pub fn has_broken(&self) -> bool {
+    pub(crate) fn has_broken(&self) -> bool {
         !self.broken.is_empty()
     }
 

@@ -184,7 +184,7 @@ impl Failure {
 }
 
 /// The writes whose clients have heard that they are done, in an order that does not depend on when.
-pub fn answered_writes(world: &World) -> Vec<Operation> {
+pub(crate) fn answered_writes(world: &World) -> Vec<Operation> {
     let done = world
         .clients()
         .calls()

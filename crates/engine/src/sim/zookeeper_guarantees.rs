@@ -15,7 +15,7 @@ use litemap::LiteMap;
 pub const LINEARIZABLE_WRITES: &str = "Linearizable Writes";
 
 /// No client ever sees an older view than it has seen before.
-pub const SINGLE_SYSTEM_IMAGE: &str = "Single System Image";
+pub(crate) const SINGLE_SYSTEM_IMAGE: &str = "Single System Image";
 
 /// The two properties, each with its check. An error is a sentence that describes the first violation.
 type Check = fn(&Committed, &[CallRecord]) -> Result<(), String>;

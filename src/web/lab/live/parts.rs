@@ -194,7 +194,7 @@ impl LabParts<'_> {
     }
 
     /// The panel, if it is open.
-    pub fn panel(&self) -> Html {
+    pub(crate) fn panel(&self) -> Html {
         let lab = self.lab;
         lab.handle.loaded(run_views::CODE).map_or_else(Html::default, |look| {
             self.in_turn(Region::Panel, || {

@@ -68,22 +68,22 @@ impl Console {
     }
 
     /// Clears everything that refers to the current run, because another run is replacing it.
-    pub fn forget_run(&mut self) {
+    pub(crate) fn forget_run(&mut self) {
         *self = Console { choice: self.choice, ..Console::default() };
     }
 
     /// True if the reader has entered a command in this run.
     #[cfg(target_arch = "wasm32")]
-    pub fn has_commands(&self) -> bool {
+    pub(crate) fn has_commands(&self) -> bool {
         !self.typed.is_empty()
     }
 
     /// Removes the selected tab and the text at its prompt, so that they can be restored after an edit replaces the run.
-    pub fn take_prompt(&mut self) -> (Option<NodeId>, String) {
+    pub(crate) fn take_prompt(&mut self) -> (Option<NodeId>, String) {
         (self.client.take(), std::mem::take(&mut self.draft))
     }
 
-    pub fn restore_prompt(&mut self, prompt: (Option<NodeId>, String)) {
+    pub(crate) fn restore_prompt(&mut self, prompt: (Option<NodeId>, String)) {
         (self.client, self.draft) = prompt;
     }
 }

@@ -105,7 +105,7 @@ impl Playback {
         self.pace.speed
     }
 
-    pub fn set_speed(&mut self, speed: Speed) {
+    pub(crate) fn set_speed(&mut self, speed: Speed) {
         self.pace.speed = speed;
     }
 
@@ -139,7 +139,7 @@ impl Playback {
         self.is_playing && self.speed().0 > Pace::new().speed.0
     }
 
-    pub fn is_replaying(&self) -> bool {
+    pub(crate) fn is_replaying(&self) -> bool {
         self.replay.is_some()
     }
 
@@ -211,7 +211,7 @@ impl Playback {
     }
 
     /// Jumps to the run's current state without animation.
-    pub fn cut_to(&mut self, run: &mut LabRun) {
+    pub(crate) fn cut_to(&mut self, run: &mut LabRun) {
         // After an action at the displayed time, the messages go on from where they are.
         let is_continued =
             self.clock == run.session().now() && run.step() <= run.session().position();
@@ -273,7 +273,7 @@ impl Playback {
     }
 
     /// Pauses and jumps to the run's current state.
-    pub fn stop_at(&mut self, run: &mut LabRun) {
+    pub(crate) fn stop_at(&mut self, run: &mut LabRun) {
         self.is_playing = false;
         self.is_idle = false;
         self.show(run);
@@ -292,7 +292,7 @@ impl Playback {
     }
 
     /// Starts or pauses playback, or the replay in progress.
-    pub fn toggle(&mut self, run: &mut LabRun) {
+    pub(crate) fn toggle(&mut self, run: &mut LabRun) {
         self.transition = None;
         if self.is_replaying() && !self.is_playing {
             self.is_replay_paused.toggle();
@@ -345,7 +345,7 @@ impl Playback {
     }
 
     /// Goes to the next or previous headline. Going forward replays the steps in between.
-    pub fn go_to_headline(&mut self, run: &mut LabRun, is_forward: bool) {
+    pub(crate) fn go_to_headline(&mut self, run: &mut LabRun, is_forward: bool) {
         let from = run.session().position();
         run.go_to_headline(is_forward);
         self.replay_from(run, from);
@@ -374,7 +374,7 @@ impl Playback {
     }
 
     /// Replays the steps after `from`. A long replay plays only its last few seconds at normal speed.
-    pub fn replay_from(&mut self, run: &mut LabRun, from: u64) {
+    pub(crate) fn replay_from(&mut self, run: &mut LabRun, from: u64) {
         let start = from..watching::start_of_last(REPLAY_MS, run.session(), from);
         self.replay_except(vec![start], run, from);
     }
@@ -406,7 +406,6 @@ impl Playback {
 
     /// Takes the steps of the move with which a replay begins, because the reader has just made it and expects to see it. A message
     /// that they deliver is seen to leave anyway.
-    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
     pub(crate) fn show_move_at_once(&mut self, run: &mut LabRun) {
         let (session, last) = (run.session(), self.replay.unwrap_or_default());
         let kind =
@@ -425,7 +424,7 @@ impl Playback {
     }
 
     /// Skips to the end of the replay. Returns false if no replay was in progress.
-    pub fn end_replay(&mut self, run: &mut LabRun) -> bool {
+    pub(crate) fn end_replay(&mut self, run: &mut LabRun) -> bool {
         let replay = self.replay.take();
         if let Some(last) = replay {
             let is_touring = self.is_touring();

@@ -13,8 +13,6 @@ use quorarium_core::session::Session;
 use quorarium_engine::sim::history::AnnotationKind;
 
 #[derive(Default)]
-// Natively, only tests use the reader.
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(crate) struct StoryReader {
     /// True if the run was opened as a story.
     is_on: bool,

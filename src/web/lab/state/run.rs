@@ -69,7 +69,7 @@ impl LabRun {
     }
 
     /// Returns the session for modification. Call [`LabRun::refresh`] afterward to update the view model.
-    pub fn session_mut(&mut self) -> &mut Session {
+    pub(crate) fn session_mut(&mut self) -> &mut Session {
         &mut self.session
     }
 
@@ -168,7 +168,7 @@ impl LabRun {
     }
 
     /// True if the current step has a consequence that the reader has not seen at another node yet.
-    pub fn has_new_consequence(&self) -> bool {
+    pub(crate) fn has_new_consequence(&self) -> bool {
         self.session.world().has_new_consequence()
     }
 
@@ -181,13 +181,13 @@ impl LabRun {
     }
 
     /// Discards the cached descriptions after this step, because the later steps have changed.
-    pub fn forget_after(&mut self, step: u64) {
+    pub(crate) fn forget_after(&mut self, step: u64) {
         self.trace_cache.forget_after(step);
         self.stall_line.forget();
     }
 
     /// Takes one step and caches its description. Returns false if no event is pending.
-    pub fn take_step(&mut self) -> bool {
+    pub(crate) fn take_step(&mut self) -> bool {
         let _names = self.session.use_display_names();
         let Some(line) = self.session.step_traced() else { return false };
         self.trace_cache.go_on(line);
@@ -201,7 +201,7 @@ impl LabRun {
 
     /// Goes forward to the next step with a different headline, a key moment or a consequence, or back
     /// to the first step of the previous headline.
-    pub fn go_to_headline(&mut self, is_forward: bool) {
+    pub(crate) fn go_to_headline(&mut self, is_forward: bool) {
         if !is_forward {
             self.go_to_start_of_headline();
             self.session.seek(self.session.position().saturating_sub(1));
@@ -259,23 +259,23 @@ impl LabRun {
     }
 
     /// Stashes a session that was replaced.
-    pub fn stash(&mut self, session: Session) {
+    pub(crate) fn stash(&mut self, session: Session) {
         self.stashed = Some(Box::new(session));
     }
 
     /// Removes and returns the stashed session.
-    pub fn take_stashed(&mut self) -> Option<Session> {
+    pub(crate) fn take_stashed(&mut self) -> Option<Session> {
         self.stashed.take().map(|session| *session)
     }
 
     /// True if there is a session to restore.
-    pub fn has_stashed(&self) -> bool {
+    pub(crate) fn has_stashed(&self) -> bool {
         self.stashed.is_some()
     }
 
     /// Bookmarks the current position and starts a detour branch, so that the next statement leaves the current branch
     /// unchanged. Returns the new branch's name.
-    pub fn begin_detour(&mut self) -> Option<String> {
+    pub(crate) fn begin_detour(&mut self) -> Option<String> {
         let here = self.place();
         let from = BranchPoint::of(&self.session);
         let name = self.session.branch_from(&from, "detour").ok()?;
@@ -284,7 +284,7 @@ impl LabRun {
     }
 
     /// Deletes the detour after its statement has failed, and returns to the bookmark.
-    pub fn drop_detour(&mut self, name: &str) {
+    pub(crate) fn drop_detour(&mut self, name: &str) {
         if let Some(bookmark) = self.bookmark.take() {
             let _ = self.session.perform(&bookmark.statement());
             let _ = self.session.delete_branch(name);
@@ -313,7 +313,7 @@ impl LabRun {
     }
 
     /// Explains why no step can be taken, and suggests what to do.
-    pub fn needs_request(&self) -> String {
+    pub(crate) fn needs_request(&self) -> String {
         if self.session.is_full() {
             return full_notice().to_string();
         }

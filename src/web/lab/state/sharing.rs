@@ -2,14 +2,14 @@
 //!
 //! Work that only the browser can do, such as copying, is returned as a [`BrowserEffect`].
 
-pub mod address;
-pub mod branch_edits;
+mod address;
+pub(crate) mod branch_edits;
 mod consent;
 mod file_view;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod frozen_links;
 mod opening;
-pub mod search;
+pub(crate) mod search;
 
 use super::LabState;
 use super::suggestions::repairs;
@@ -89,7 +89,6 @@ pub struct Sharing {
 
 /// How the run relates to the texts that are saved in the browser.
 #[derive(Default)]
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(crate) struct Saving {
     /// The text that was last saved, or that the run was opened from. The next save replaces its entry.
     pub text: String,

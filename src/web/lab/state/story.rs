@@ -4,7 +4,7 @@
 //! cannot disagree. This file holds the little that the lab needs before the panel's code has been downloaded.
 
 #[cfg(any(test, target_arch = "wasm32"))]
-pub(crate) mod detours;
+mod detours;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod edits;
 #[cfg(test)]

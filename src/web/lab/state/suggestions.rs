@@ -6,10 +6,11 @@ mod main_action;
 mod requests;
 mod transaction;
 
-pub use extra::manual_step;
 #[cfg(target_arch = "wasm32")]
-pub(crate) use requests::free_client;
-pub use requests::{choices as requests, next_proposal};
+pub(crate) use extra::manual_step;
+pub use requests::choices as requests;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use requests::{free_client, next_proposal};
 
 use super::LabState;
 use crate::web::icons;

@@ -144,19 +144,19 @@ impl ViewOptions {
 
     /// Opens or closes a panel. Opening the Why panel this way deselects any entry or variable, so that the panel explains
     /// the headline.
-    pub fn toggle_panel(&mut self, panel: Panel) {
+    pub(crate) fn toggle_panel(&mut self, panel: Panel) {
         let of_thing = self.selected.take_if(|it| panel == Panel::Why && Panel::of(*it) == panel);
         self.panel = (self.panel != Some(panel) || of_thing.is_some()).then_some(panel);
     }
 
     /// Opens the request sheet for the node at this index.
-    pub fn open_request(&mut self, place: usize) {
+    pub(crate) fn open_request(&mut self, place: usize) {
         self.request_to = Some(place);
         self.sheet = Some(Sheet::Request);
     }
 
     /// Opens a sheet, or closes it.
-    pub fn toggle_sheet(&mut self, sheet: Sheet) {
+    pub(crate) fn toggle_sheet(&mut self, sheet: Sheet) {
         (self.request_to, self.chosen_side) = (None, None);
         self.sheet = (self.sheet != Some(sheet)).then_some(sheet);
     }
@@ -177,7 +177,7 @@ impl ViewOptions {
     }
 
     /// Shows or hides a rule's source code.
-    pub fn toggle_source(&mut self, rule: String) {
+    pub(crate) fn toggle_source(&mut self, rule: String) {
         let is_shown = self.source_rule.as_ref() == Some(&rule);
         self.source_rule = (!is_shown).then_some(rule);
     }
@@ -199,12 +199,12 @@ impl ViewOptions {
     }
 
     /// True if the Why panel is open.
-    pub fn asks_why(&self) -> bool {
+    pub(crate) fn asks_why(&self) -> bool {
         self.panel == Some(Panel::Why)
     }
 
     /// Clears everything that refers to the current run, because another run is replacing it.
-    pub fn forget_targets(&mut self) {
+    pub(crate) fn forget_targets(&mut self) {
         let fresh = ViewOptions::new();
         self.selected = fresh.selected;
         self.inspected_node = fresh.inspected_node;

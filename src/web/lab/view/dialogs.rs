@@ -14,7 +14,7 @@ mod presets;
 mod request;
 mod search;
 mod settings;
-pub(crate) mod share;
+mod share;
 
 use super::toolbar::has_challenges;
 use crate::web::action::{Commands, Sheet, UiAction};

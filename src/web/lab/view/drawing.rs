@@ -178,7 +178,7 @@ impl Drawing {
     }
 
     /// Tells the style sheet how tall a plain picture is, so that an embed can grow.
-    pub fn request_height(&self) {
+    pub(crate) fn request_height(&self) {
         if let Some(height) = self.plain_height()
             && let Some(stage) = self.stage.cast::<HtmlElement>()
         {
@@ -187,7 +187,7 @@ impl Drawing {
     }
 
     /// True if the stage may have changed size since the last call.
-    pub fn has_other_room(
+    pub(crate) fn has_other_room(
         &mut self,
         state: &LabState,
         has_views: bool,

@@ -1,12 +1,12 @@
 //! The side panel, which shows the selected target, an explanation or the list of steps.
 
 mod lies;
-pub mod past;
-pub mod steps;
-pub mod target;
-pub mod variables;
-pub mod wait;
-pub mod why;
+pub(crate) mod past;
+mod steps;
+mod target;
+mod variables;
+pub(crate) mod wait;
+pub(crate) mod why;
 
 use super::rule_source::Sources;
 use super::run_views::ViewCache;

@@ -1,6 +1,6 @@
 //! The actions that are available on a target. The inspector has all of them, and a bubble has a few.
 
-pub mod bubble;
+pub(crate) mod bubble;
 #[cfg(test)]
 mod tests;
 

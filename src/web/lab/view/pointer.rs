@@ -150,7 +150,7 @@ pub enum Pointed {
 }
 
 impl Pointer {
-    pub fn is_dragging(&self) -> bool {
+    pub(crate) fn is_dragging(&self) -> bool {
         self.drag.as_ref().is_some_and(|drag| !drag.is_press())
     }
 
@@ -171,7 +171,7 @@ impl Pointer {
     }
 
     /// True if the current click only marks the end of a drag and should be ignored.
-    pub fn takes_click(&mut self) -> bool {
+    pub(crate) fn takes_click(&mut self) -> bool {
         std::mem::take(&mut self.ignores_click)
     }
 

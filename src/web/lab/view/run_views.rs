@@ -1,7 +1,7 @@
 //! The timeline and the views other than the stage. They are redrawn when the step or the available space changes.
 
-pub mod space_time;
-pub mod tables;
+mod space_time;
+mod tables;
 
 use super::inspector::past::PastPanel;
 use super::rule_source::Sources;
@@ -196,7 +196,7 @@ impl ViewCache {
     }
 
     /// Records the pointer's x position over the timeline, in pixels. Returns true if the hovered step has changed.
-    pub fn hover(&mut self, state: &LabState, x: Option<i32>) -> bool {
+    pub(crate) fn hover(&mut self, state: &LabState, x: Option<i32>) -> bool {
         let step = x.map(|x| self.timeline.scale.step(x * 10)).filter(|step| *step > 0);
         if step == self.hovered.as_ref().map(|(step, _)| *step) {
             return false;

@@ -1,6 +1,6 @@
 //! Finds what a stroke across the picture cuts: one link, or the partition that matches the stroke best.
 
-pub mod guide;
+pub(crate) mod guide;
 #[cfg(test)]
 mod tests;
 

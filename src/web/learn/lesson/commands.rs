@@ -161,7 +161,7 @@ impl LabLesson {
         }
     }
 
-    pub fn go_back(&mut self) {
+    pub(crate) fn go_back(&mut self) {
         match self.part.reading.previous::<Session>() {
             _ if self.lab.state.excursion.has_moves() => self.lab.state.undo(),
             _ if self.can_undo_move() => self.undo_move(),

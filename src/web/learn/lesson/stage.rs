@@ -28,7 +28,7 @@ impl LabLesson {
     }
 
     /// The classes with which the style sheets hide parts of the picture.
-    pub fn picture_classes(&self) -> String {
+    pub(crate) fn picture_classes(&self) -> String {
         let asking = if self.part.is_asking() { " asking" } else { "" };
         let protocol = self.lab.state.run.session().protocol();
         format!("{protocol}{}{asking}", self.part.reading.shown().classes())
@@ -41,7 +41,7 @@ impl LabLesson {
     }
 
     /// Draws the part's figure for the stage.
-    pub fn figure_on_stage(&self) -> Html {
+    pub(crate) fn figure_on_stage(&self) -> Html {
         match self.figure_replaces_logs() {
             true if self.part.reading.is_in_what_if() => Html::default(),
             true => self.figure(Figure::in_text),

@@ -25,7 +25,7 @@ pub(super) struct TurnLine {
 }
 
 impl LabLesson {
-    pub fn is_in_turns(&self) -> bool {
+    pub(crate) fn is_in_turns(&self) -> bool {
         self.part.reading.player.has_turn() && self.part.reading.is_at_goal()
     }
 

@@ -49,7 +49,7 @@ impl Saved {
         self.text.as_deref().unwrap_or("null")
     }
 
-    pub fn inspect_value(&self, see: &mut dyn Inspect) {
+    pub(crate) fn inspect_value(&self, see: &mut dyn Inspect) {
         see.group("Passed to node.save");
         see.variable("saved", &Shown(self.text()));
     }

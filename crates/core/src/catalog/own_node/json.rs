@@ -75,7 +75,7 @@ impl Object {
     }
 
     /// The same number with the protocol's word for it, or `None` if there is no such field.
-    pub fn named_epoch(&self) -> Option<(&'static str, u64)> {
+    pub(crate) fn named_epoch(&self) -> Option<(&'static str, u64)> {
         let fields = [
             ("currentTerm", "term"),
             ("term", "term"),

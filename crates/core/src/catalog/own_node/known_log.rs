@@ -20,7 +20,7 @@ pub struct KnownLog<'a>(Option<&'a str>);
 
 impl<'a> KnownLog<'a> {
     /// Takes the entries of a state's log out of the answer that follows it.
-    pub fn take_out<'t>(state: &'a Object, answer: &'t str) -> (KnownLog<'a>, Cow<'t, str>) {
+    pub(crate) fn take_out<'t>(state: &'a Object, answer: &'t str) -> (KnownLog<'a>, Cow<'t, str>) {
         let entries = state.get("log").and_then(|log| log.strip_circumfix('[', ']'));
         let is_useful = |it: &&str| it.len() >= BYTES_MIN && !it.trim().is_empty();
         let Some(entries) = entries.filter(|it| is_useful(it) && !answer.contains('\t')) else {

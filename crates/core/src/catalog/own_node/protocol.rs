@@ -103,7 +103,7 @@ pub struct Custom {
 
 impl Custom {
     /// The lengths that a timer can have, if the code has asked for these.
-    pub fn timer_lengths(
+    pub(crate) fn timer_lengths(
         &self,
         timer: usize,
         asked: RangeInclusive<Micros>,

@@ -101,7 +101,7 @@ pub fn applied_cells(ghost: &Ghost) -> Vec<LogCell> {
 
 impl Node {
     /// True if the node has the status that Viewstamped Replication gives a replica between two views.
-    pub fn is_changing_view(&self) -> bool {
+    pub(crate) fn is_changing_view(&self) -> bool {
         self.state.string("status").is_some_and(|status| status == "view-change")
     }
 

@@ -40,7 +40,7 @@ pub struct Row {
 
 impl RollCall {
     /// The sender and the receiver of the link on which a row's message stopped, if it did.
-    pub fn stopped_on(&self, row: &Row) -> Option<(usize, usize)> {
+    pub(crate) fn stopped_on(&self, row: &Row) -> Option<(usize, usize)> {
         let counter = self.counter.filter(|it| *it != row.node)?;
         match row.fate {
             Fate::RequestLost | Fate::AlreadyDown | Fate::CutOff => Some((counter, row.node)),

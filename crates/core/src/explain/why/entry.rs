@@ -13,7 +13,7 @@ use quorarium_engine::translation::{lookup, tr};
 
 impl Search<'_> {
     /// The step that created the last entry that `step` committed, if `step` committed it by counting a quorum.
-    pub fn committed_entry(&mut self, step: u64) -> Option<(u64, String)> {
+    pub(crate) fn committed_entry(&mut self, step: u64) -> Option<(u64, String)> {
         let event = self.steps.event(step)?;
         counted(event).next()?;
         let node = event.node?;
@@ -28,7 +28,7 @@ impl Search<'_> {
     }
 
     /// The causes of an entry: where it came from, and how its node learned that it is committed.
-    pub fn of_cell(&mut self, node: NodeId, index: u64) -> Option<Why> {
+    pub(crate) fn of_cell(&mut self, node: NodeId, index: u64) -> Option<Why> {
         let history = self.history;
         let (world, present) = (history.world(), history.world().steps());
         let cell = cell(world, node, index)?;

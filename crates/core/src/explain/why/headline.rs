@@ -17,7 +17,7 @@ use quorarium_engine::translation::tr;
 
 impl Search<'_> {
     /// Explains the current headline. `blame` is the sentence that blames a violation on the starting state.
-    pub fn of_headline(&mut self, blame: Option<&str>) -> Option<Why> {
+    pub(crate) fn of_headline(&mut self, blame: Option<&str>) -> Option<Why> {
         let history = self.history;
         let world = history.world();
         let news = world.news();

@@ -23,7 +23,7 @@ enum Outage {
 
 impl Search<'_> {
     /// Records the step that created the first overwritten entry, and the outages of its creator and its holder since.
-    pub fn explain_overwrite(&mut self, step: u64, overwrite: &Overwrite) {
+    pub(crate) fn explain_overwrite(&mut self, step: u64, overwrite: &Overwrite) {
         let before = step.saturating_sub(1);
         let past = self.history.world_at(before);
         let entry = overwrite.entries.first().and_then(|it| cell(&past, overwrite.node, it.index));
@@ -35,7 +35,7 @@ impl Search<'_> {
     }
 
     /// Records a leader's outages since its successor was elected. Without a successor, only the current ones count.
-    pub fn explain_step_down(&mut self, step: u64, node: NodeId) {
+    pub(crate) fn explain_step_down(&mut self, step: u64, node: NodeId) {
         let history = self.history;
         let election = (1..step).rfind(|at| history.record(*at).is_some_and(|it| it.elected));
         let is_of_successor = |at: &u64| history.record(*at).is_some_and(|it| it.node != node.0);

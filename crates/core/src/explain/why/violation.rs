@@ -61,7 +61,7 @@ impl Evidence {
 
 impl Search<'_> {
     /// The answer for a violation. `blame` is the sentence that blames it on the starting state.
-    pub fn of_violation(&mut self, breach: &Breach, blame: Option<&str>) -> Sentence {
+    pub(crate) fn of_violation(&mut self, breach: &Breach, blame: Option<&str>) -> Sentence {
         let violated = Consequence::Violated { invariant: breach.invariant, node: None };
         let (says, claim) = violated.headline(self.history.world().cluster());
 
@@ -75,7 +75,7 @@ impl Search<'_> {
     }
 
     /// Names the disabled rules, unsafe quorums, lies and lost disks up to a step, and records their steps as causes.
-    pub fn broken_assumptions(&mut self, to: u64) -> Option<String> {
+    pub(crate) fn broken_assumptions(&mut self, to: u64) -> Option<String> {
         let mut evidence = Evidence::default();
         self.history.visit(1, to, &mut |world, event| {
             if let Some(event) = event {

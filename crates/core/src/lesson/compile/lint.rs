@@ -7,7 +7,7 @@ use crate::scenario::condition::{Condition, Expr};
 
 impl BlockReader<'_> {
     /// Reads a piece of prose that begins on a line.
-    pub fn proof_read(&mut self, prose: &Prose, line: u32) {
+    pub(crate) fn proof_read(&mut self, prose: &Prose, line: u32) {
         for text in prose.texts() {
             let mut found = Vec::new();
             targets(text, &mut found);

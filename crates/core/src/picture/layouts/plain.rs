@@ -50,7 +50,7 @@ use subjects::Layers;
 const SLIDE_WIDTH: u32 = 700;
 
 /// Draws the picture.
-pub static PAINTER: Painter =
+pub(crate) static PAINTER: Painter =
     Painter { stage: &STAGE, frame, fit: fitting_frame, natural_frame: Some(natural_frame) };
 
 static STAGE: Stage = Stage {

@@ -3,7 +3,7 @@
 
 mod cluster;
 pub(in crate::picture) mod lines;
-pub(in crate::picture) mod program;
+mod program;
 
 use super::ring::RING;
 use super::stage::Stage;

@@ -8,7 +8,7 @@ mod key_moments;
 mod leaders;
 mod members;
 mod network;
-pub mod scale;
+mod scale;
 pub mod stops;
 
 use super::stage;
@@ -53,7 +53,7 @@ pub enum Span {
 
 impl Span {
     /// Returns an outline if `is_open`, for something that is not true or not true yet, and otherwise a solid span.
-    pub fn open_if(is_open: bool) -> Span {
+    pub(crate) fn open_if(is_open: bool) -> Span {
         if is_open { Span::Outline } else { Span::Solid }
     }
 }

@@ -4,6 +4,7 @@ use crate::scenario::picture_parts::PicturePart;
 use crate::scenario::subject::{CountChoice, Counted, Subject};
 use crate::scene::Scene;
 use crate::scene::consequences::Mark;
+#[cfg(not(target_arch = "wasm32"))]
 use crate::scene::subject::last_index;
 use quorarium_engine::multi_raft::descriptor::RangeId;
 use std::rc::Rc;
@@ -120,7 +121,8 @@ impl Emphasis {
     }
 
     /// The reason why the chosen count or index is not in a scene's picture.
-    pub fn absence(&self, scene: &Scene) -> Option<String> {
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn absence(&self, scene: &Scene) -> Option<String> {
         let count =
             self.count.absence(scene).map(|why| format!("the count is not in the picture: {why}"));
         let index = self.index.filter(|index| *index > last_index(scene.nodes.iter()));

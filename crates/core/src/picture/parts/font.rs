@@ -21,14 +21,14 @@ pub struct Font {
 
 impl Font {
     /// The smallest text in a picture, regular and bold.
-    pub const LABEL: Font = Font::inter(120, 400);
-    pub const STRONG: Font = Font::inter(120, 650);
+    pub(crate) const LABEL: Font = Font::inter(120, 400);
+    pub(crate) const STRONG: Font = Font::inter(120, 650);
     /// The title of a card, a list or a side of a partition.
     pub const TITLE: Font = Font::inter(130, 650);
     /// The text on a token or a badge.
     pub const CODE: Font = Font::mono(120);
     /// A value in a cell.
-    pub const VALUE: Font = Font::mono(125);
+    pub(crate) const VALUE: Font = Font::mono(125);
 
     pub const fn inter(size: i32, weight: i32) -> Font {
         Font { size, weight: Some(weight) }
@@ -79,7 +79,7 @@ impl Font {
     }
 
     /// Wraps a text between words. A word that is longer than a line sticks out.
-    pub fn wrap_words(self, text: &str, room: i32) -> Vec<String> {
+    pub(crate) fn wrap_words(self, text: &str, room: i32) -> Vec<String> {
         wrap_where(text, &|line| self.width(line) <= room)
     }
 

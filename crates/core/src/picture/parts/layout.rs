@@ -135,12 +135,6 @@ impl Rows {
         }
     }
 
-    /// The same, however far apart they are.
-    pub fn spread(top: i32, bottom: i32, rows: usize) -> Rows {
-        let pitch = ((bottom - top) / count(rows.max(1))).max(PITCH_LEAST);
-        Rows { first: top + pitch / 2, pitch, ..Rows::between(top, bottom, rows) }
-    }
-
     /// The middle of a row.
     pub fn middle(self, row: usize) -> i32 {
         self.first + self.pitch * count(row) + self.shifts.get(row).unwrap_or(&0)
@@ -328,7 +322,7 @@ impl Layout {
     }
 
     /// How far a way is above the straight line, so many thousandths from its start.
-    pub fn lift(&self, from: Point, to: Point, thousandths: i32) -> i32 {
+    pub(crate) fn lift(&self, from: Point, to: Point, thousandths: i32) -> i32 {
         self.rise(from, to) * (thousandths * (1_000 - thousandths) / 250) / 1_000
     }
 
@@ -339,7 +333,7 @@ impl Layout {
     }
 
     /// A place on the way from one place to another.
-    pub fn on_way(&self, from: Point, to: Point, thousandths: i32) -> Point {
+    pub(crate) fn on_way(&self, from: Point, to: Point, thousandths: i32) -> Point {
         let share = |a: i32, b: i32| a + (b - a) / 10 * thousandths / 100;
         let up = self.lift(from, to, thousandths);
         Point::new(share(from.x.0, to.x.0), share(from.y.0, to.y.0) - up)

@@ -218,7 +218,7 @@ fn class_of(node: &NodeScene, hue: &str) -> String {
 }
 
 /// The CSS class for a role's shape, which shows how close the node is to being the leader.
-pub fn kind_of(figure: Glyph) -> &'static str {
+pub(crate) fn kind_of(figure: Glyph) -> &'static str {
     match figure {
         Glyph::Hexagon => "leader",
         Glyph::Diamond => "cand",
@@ -341,7 +341,12 @@ pub(in crate::picture) fn badge_in(
 
 /// A node's timeout as an arc that gets shorter. A full circle is the longest timeout that the node could have picked, so
 /// the shortest arc runs out first.
-pub fn timer_arc(place: usize, node: &NodeScene, layout: &Layout, clock: Micros) -> Option<Shape> {
+pub(crate) fn timer_arc(
+    place: usize,
+    node: &NodeScene,
+    layout: &Layout,
+    clock: Micros,
+) -> Option<Shape> {
     let timer = timeout(node)?;
     let left = time_left(node, timer, clock).min(timer.length.0);
     let share = (left.saturating_mul(1_000) / timer.longest.0.max(1)).min(1_000) as u32;
@@ -449,7 +454,7 @@ pub fn role_name(node: &NodeScene) -> &'static str {
 }
 
 /// One line about the node's state. Unsynced writes and a paused process take priority.
-pub fn doing(node: &NodeScene) -> String {
+pub(crate) fn doing(node: &NodeScene) -> String {
     match &node.view {
         _ if !node.up && node.program.is_some() => tr!("crashed").to_string(),
         _ if !node.up => tr!("disk is preserved").to_string(),

@@ -35,7 +35,7 @@ impl<const TENTHS: i32> ScaledPen<TENTHS> {
         self.add(class, x, y, Form::Text { text: text.to_string(), anchor: Anchor::Start });
     }
 
-    pub fn centred(&mut self, class: &str, x: i32, y: i32, text: &str) {
+    pub(crate) fn centred(&mut self, class: &str, x: i32, y: i32, text: &str) {
         self.add(class, x, y, Form::Text { text: text.to_string(), anchor: Anchor::Middle });
     }
 
@@ -44,7 +44,7 @@ impl<const TENTHS: i32> ScaledPen<TENTHS> {
     }
 
     /// The name at the start of a row.
-    pub fn row_name(&mut self, x: i32, y: i32, name: &str) {
+    pub(crate) fn row_name(&mut self, x: i32, y: i32, name: &str) {
         self.text(row_name_style(name).0, x, y, name);
     }
 
@@ -94,12 +94,12 @@ impl<const TENTHS: i32> ScaledPen<TENTHS> {
     }
 
     /// All of its shapes as one group, whose key is its class.
-    pub fn into_group(self, class: &str) -> Shape {
+    pub(crate) fn into_group(self, class: &str) -> Shape {
         Shape::new(class, class, Point::default(), Form::Group { parts: self.0 })
     }
 
     /// The Tab key stops at the last group.
-    pub fn stop_here(&mut self) {
+    pub(crate) fn stop_here(&mut self) {
         if let Some(Shape { form: Form::Group { parts }, .. }) = self.0.last_mut()
             && let Some(label) = &mut parts[0].label
         {

@@ -23,7 +23,7 @@ impl TextStyle {
     }
 
     /// The same metrics with another class.
-    pub fn with_class(self, class: &'static str) -> TextStyle {
+    pub(crate) fn with_class(self, class: &'static str) -> TextStyle {
         TextStyle(class, self.1, self.2)
     }
 }
@@ -33,15 +33,15 @@ pub(crate) fn paragraph_start(text: &str, width: i32) -> (i32, Anchor) {
     if is_right_to_left(text) { (width, Anchor::End) } else { (0, Anchor::Start) }
 }
 
-pub const HEADLINE: TextStyle = TextStyle("headline", Font::inter(280, 650), 32);
+pub(crate) const HEADLINE: TextStyle = TextStyle("headline", Font::inter(280, 650), 32);
 /// The title of one part of a still.
 pub const TITLE: TextStyle = TextStyle("subtitle", Font::inter(200, 650), 26);
 /// An outcome, in bold.
-pub const STRONG: TextStyle = TextStyle("strong", Font::inter(150, 600), 24);
+pub(crate) const STRONG: TextStyle = TextStyle("strong", Font::inter(150, 600), 24);
 /// A sentence that says what happened.
-pub const BODY: TextStyle = TextStyle("says", Font::inter(150, 400), 24);
+pub(crate) const BODY: TextStyle = TextStyle("says", Font::inter(150, 400), 24);
 /// A sentence that gives a reason or context.
-pub const MUTED: TextStyle = TextStyle("why", Font::inter(150, 400), 24);
+pub(crate) const MUTED: TextStyle = TextStyle("why", Font::inter(150, 400), 24);
 /// Small print.
 pub const SMALL: TextStyle = TextStyle("lab2", Font::inter(120, 400), 20);
 
@@ -68,7 +68,7 @@ impl Flow {
     }
 
     /// Adds a paragraph whose lines are centered.
-    pub fn centered(&mut self, font: TextStyle, text: &str) {
+    pub(crate) fn centered(&mut self, font: TextStyle, text: &str) {
         for line in font.lines(text, self.width) {
             self.height += font.2;
             self.pen.centred(font.0, self.width / 2, self.height, &line);

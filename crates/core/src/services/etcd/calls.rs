@@ -55,13 +55,13 @@ impl Calls {
     }
 
     /// Sends a request to an etcd member, and returns the number of the call.
-    pub fn ask_etcd(&mut self, command: Payload, timeout: Micros, out: &mut Outbox) -> u64 {
+    pub(crate) fn ask_etcd(&mut self, command: Payload, timeout: Micros, out: &mut Outbox) -> u64 {
         out.send(self.server, Message::Request(self.last + 1, command));
         self.open(timeout, out)
     }
 
     /// Sends a request to an API server, and returns the number of the call.
-    pub fn ask_api(&mut self, verb: Verb, timeout: Micros, out: &mut Outbox) -> u64 {
+    pub(crate) fn ask_api(&mut self, verb: Verb, timeout: Micros, out: &mut Outbox) -> u64 {
         out.send(self.server, Message::ApiRequest(self.last + 1, Rc::new(verb)));
         self.open(timeout, out)
     }
@@ -78,7 +78,7 @@ impl Calls {
     }
 
     /// Handles a reply, which ends the call unless it is a watch that `goes_on`.
-    pub fn on_reply(&mut self, number: u64, goes_on: bool, out: &mut Outbox) {
+    pub(crate) fn on_reply(&mut self, number: u64, goes_on: bool, out: &mut Outbox) {
         let Some(index) = self.open.iter().position(|call| call.number == number) else { return };
         if goes_on {
             self.open[index].deadline = None;
@@ -98,7 +98,7 @@ impl Calls {
     }
 
     /// Handles the deadline of a call. Returns an error for each call that fails as a result.
-    pub fn on_deadline(&mut self, out: &mut Outbox) -> Vec<Message> {
+    pub(crate) fn on_deadline(&mut self, out: &mut Outbox) -> Vec<Message> {
         // The call with the earliest deadline is the one that has timed out.
         let Some(Open { server, .. }) = self.most_urgent() else { return Vec::new() };
 
@@ -140,7 +140,7 @@ impl Calls {
     }
 
     /// Switches to the next server, preferring one that is connected.
-    pub fn move_on(&mut self, out: &Outbox) {
+    pub(crate) fn move_on(&mut self, out: &Outbox) {
         let all = out.cluster().servers(out.me);
         let connected = all - self.lost;
         self.server = if connected.is_empty() { all } else { connected }.after(self.server);
@@ -152,7 +152,7 @@ impl Calls {
     }
 
     /// Sets the timer for a retry, with exponential backoff.
-    pub fn back_off(&mut self, timer: Timer, out: &mut Outbox) {
+    pub(crate) fn back_off(&mut self, timer: Timer, out: &mut Outbox) {
         out.keep_timer(timer, Micros(BACK_OFF.0 << self.retries));
         self.retries = DOUBLINGS.min(self.retries + 1);
     }

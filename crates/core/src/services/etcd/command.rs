@@ -151,7 +151,7 @@ impl Request {
     }
 
     /// True if it only reads, and an old answer will do.
-    pub fn is_serializable(&self) -> bool {
+    pub(crate) fn is_serializable(&self) -> bool {
         self.has_only(|op| matches!(op, Op::Get { is_serializable: true, .. }))
     }
 
@@ -161,7 +161,7 @@ impl Request {
     }
 
     /// True if it goes through the log.
-    pub fn is_logged(&self) -> bool {
+    pub(crate) fn is_logged(&self) -> bool {
         !self.is_read()
             && !matches!(self, Request::KeepAlive(_) | Request::Watch(_) | Request::Unwatch)
     }

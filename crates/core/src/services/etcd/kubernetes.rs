@@ -4,7 +4,7 @@
 //! another: each compares the desired state with the actual state, makes one write, and may be restarted at any time. Long
 //! durations are a tenth of the real ones.
 
-pub mod api;
+pub(crate) mod api;
 mod api_server;
 mod component;
 mod controllers;
@@ -13,10 +13,10 @@ mod informer;
 pub(crate) mod kubectl;
 mod kubelet;
 pub(super) mod moments;
-pub mod object;
+pub(crate) mod object;
 mod rules;
 mod scheduler;
-pub mod status;
+pub(crate) mod status;
 mod watch_cache;
 
 pub use api_server::ApiServer;

@@ -33,7 +33,7 @@ pub struct Expiry {
 
 impl Lessor {
     /// The deadlines of the leases, or `None` unless this member is the primary lessor.
-    pub fn expiries(&self) -> Option<&[Expiry]> {
+    pub(crate) fn expiries(&self) -> Option<&[Expiry]> {
         self.is_primary.then_some(&self.expiries)
     }
 
@@ -58,7 +58,7 @@ impl Lessor {
 
     /// Makes this member responsible for expiring leases. A leader calls this whenever it applies
     /// an entry of its own term.
-    pub fn promote(&mut self, store: &Replica, out: &mut Outbox) {
+    pub(crate) fn promote(&mut self, store: &Replica, out: &mut Outbox) {
         // Only the first such entry counts, or every write would extend the leases.
         if self.is_primary {
             return;
@@ -77,7 +77,7 @@ impl Lessor {
         self.add_missing(store, out.now() + extra, out);
     }
 
-    pub fn demote(&mut self, out: &mut Outbox) {
+    pub(crate) fn demote(&mut self, out: &mut Outbox) {
         self.is_primary = false;
         self.set_timer(out);
     }
@@ -110,7 +110,7 @@ impl Lessor {
 
     /// Revokes each lease whose deadline has passed on this member's clock. The timer that calls
     /// this runs only on the leader, because no other member sees the renewals.
-    pub fn expire(&mut self, store: &mut Replica, out: &mut Outbox) {
+    pub(crate) fn expire(&mut self, store: &mut Replica, out: &mut Outbox) {
         let now = out.now();
         for expiry in self.expiries.iter_mut().filter(|expiry| expiry.at <= now) {
             // The lease can no longer be renewed. The proposal below may be dropped, so the timer

@@ -59,7 +59,7 @@ impl Membership {
     }
 
     /// False once a member has applied the removal of this node.
-    pub fn has_member(&self, node: NodeId) -> bool {
+    pub(crate) fn has_member(&self, node: NodeId) -> bool {
         self.members.is_none_or(|members| members.contains(node))
     }
 
@@ -75,12 +75,12 @@ impl Membership {
     }
 
     /// False if the server at a member's address has a different ID, so that no connection can be opened.
-    pub fn reaches(&self, to: NodeId, cluster: &Cluster) -> bool {
+    pub(crate) fn reaches(&self, to: NodeId, cluster: &Cluster) -> bool {
         self.id(to) == cluster.member_id(to) || self.members.is_some_and(|it| !it.contains(to))
     }
 
     /// Checks the sender of a message from another member, and returns false if it was removed.
-    pub fn admits(&self, sender: NodeId, out: &mut Outbox) -> bool {
+    pub(crate) fn admits(&self, sender: NodeId, out: &mut Outbox) -> bool {
         // A removed machine can rejoin under a new member ID, so the ID decides, and not the name.
         // An ID has been removed if it is among the name's IDs but is not the latest one.
         let id = out.cluster().member_id(sender);

@@ -81,11 +81,11 @@ impl Mutex {
     }
 
     /// True if a call is one that it waits for.
-    pub fn owns(&self, number: u64) -> bool {
+    pub(crate) fn owns(&self, number: u64) -> bool {
         [self.call, self.renewal].contains(&Some(number))
     }
 
-    pub fn on_command(
+    pub(crate) fn on_command(
         &mut self,
         command: &Command,
         server: NodeId,
@@ -171,7 +171,7 @@ impl Mutex {
     }
 
     /// Schedules a new watch, because the old one may be gone or at a member that no longer responds.
-    pub fn watch_again(&self, out: &mut Outbox) {
+    pub(crate) fn watch_again(&self, out: &mut Outbox) {
         if self.step == Step::Watch {
             out.set_timer(Timer::Retry, BACK_OFF);
         }
@@ -200,7 +200,13 @@ impl Mutex {
         out.set_timer(Timer::Retry, BEGIN_ANEW);
     }
 
-    pub fn on_reply(&mut self, number: u64, answer: Answer, calls: &mut Calls, out: &mut Outbox) {
+    pub(crate) fn on_reply(
+        &mut self,
+        number: u64,
+        answer: Answer,
+        calls: &mut Calls,
+        out: &mut Outbox,
+    ) {
         self.clock = out.now();
         self.has_failed = matches!(answer.outcome, Outcome::Error(_));
         let is_renewal = self.renewal.take_if(|it| *it == number).is_some();
@@ -316,7 +322,7 @@ impl Mutex {
     }
 
     /// Handles a change to the key that this client is waiting behind.
-    pub fn on_event(&mut self, changed: &KeyValue, calls: &mut Calls, out: &mut Outbox) {
+    pub(crate) fn on_event(&mut self, changed: &KeyValue, calls: &mut Calls, out: &mut Outbox) {
         // That key may have belonged to another waiter, which gave up or lost its lease. The holder
         // is then still further ahead, so taking the lock now would make two holders.
         if out.enforces(&LOOK_BEFORE_TAKING) {

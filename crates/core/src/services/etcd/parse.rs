@@ -10,7 +10,7 @@ use std::cmp::Ordering;
 use std::rc::Rc;
 
 /// The forms of the commands; the first three are operations.
-pub const FORMS: &[&str] = &[
+pub(crate) const FORMS: &[&str] = &[
     "put KEY VALUE [lease=N]",
     "get KEY [END] [rev=N] [serializable] [keys-only]",
     "delete KEY [END]",
@@ -53,7 +53,7 @@ pub fn command(words: &[&str], brief: Option<String>) -> Parsed<Payload> {
 }
 
 /// The command in an operation, also in `x=1` and `get x` as the map has them.
-pub fn from_operation(operation: &Operation) -> Option<Payload> {
+pub(crate) fn from_operation(operation: &Operation) -> Option<Payload> {
     match operation {
         Operation::Service(command) => Some(command.clone()),
         Operation::Put { .. } => command(&[&operation.to_string()], None).ok(),

@@ -148,7 +148,7 @@ impl<K: KeyIndex> Mvcc<K> {
     }
 
     /// The changes to these keys in the first revision, at or after `from`, that changed any of them.
-    pub fn next_events(&self, keys: &Keys, from: u64) -> Vec<Rc<KeyValue>> {
+    pub(crate) fn next_events(&self, keys: &Keys, from: u64) -> Vec<Rc<KeyValue>> {
         let mut events: Vec<Rc<KeyValue>> = Vec::new();
         for Change { after, .. } in self.since(from) {
             if events.first().is_some_and(|first| first.modified < after.modified) {

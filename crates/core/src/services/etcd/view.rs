@@ -46,13 +46,13 @@ pub struct View {
 
 impl View {
     /// The revision after the entry at an index.
-    pub fn revision_at(&self, index: u64) -> u64 {
+    pub(crate) fn revision_at(&self, index: u64) -> u64 {
         let changes = marks_before(&self.commits, index.saturating_add(1)) as u64;
         1 + changes + self.store.bumps.skipped_before(index)
     }
 
     /// The index of the entry that made a revision, and the step in which it was committed.
-    pub fn commit_of(&self, revision: u64) -> Option<Mark> {
+    pub(crate) fn commit_of(&self, revision: u64) -> Option<Mark> {
         self.commits.get(self.store.bumps.without_gaps(revision)?.checked_sub(2)? as usize).copied()
     }
 }

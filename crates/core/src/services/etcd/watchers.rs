@@ -92,7 +92,7 @@ impl Watchers {
     }
 
     /// Gives the member three election timeouts to find a leader, if a watch requires one.
-    pub fn on_leader(&self, out: &mut Outbox) {
+    pub(crate) fn on_leader(&self, out: &mut Outbox) {
         if out.leader.is_none() && self.0.iter().any(|(_, watch)| watch.requires_leader) {
             out.set_timer(Timer::NoLeader, Micros(3 * out.election_timeout().0));
         } else {
@@ -100,7 +100,7 @@ impl Watchers {
         }
     }
 
-    pub fn on_no_leader(&mut self, out: &mut Outbox) {
+    pub(crate) fn on_no_leader(&mut self, out: &mut Outbox) {
         while let Some(index) = self.0.iter().position(|(_, watch)| watch.requires_leader) {
             cancel_without_leader(self.0.remove(index).0, out);
         }

@@ -56,12 +56,12 @@ impl Watches {
     }
 
     /// Records that a revision has arrived. Returns false if the call is not one of these watches.
-    pub fn on_event(&mut self, number: u64, revision: u64) -> bool {
+    pub(crate) fn on_event(&mut self, number: u64, revision: u64) -> bool {
         self.index_of(number).map(|index| self.streams[index].watch.from = revision + 1).is_some()
     }
 
     /// The instruction that a reply answers; none if the application does not see the reply.
-    pub fn on_reply(
+    pub(crate) fn on_reply(
         &mut self,
         number: u64,
         answer: &Answer,

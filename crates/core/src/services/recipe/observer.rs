@@ -79,7 +79,7 @@ impl Observer {
     }
 
     /// Records a client's belief after its step.
-    pub fn see_client(&mut self, node: NodeId, belief: &Belief) {
+    pub(crate) fn see_client(&mut self, node: NodeId, belief: &Belief) {
         let wanted = belief.recipe.as_ref().filter(|_| belief.lock != Lock::None);
         if wanted != self.asking.iter().find(|(it, _)| *it == node).map(|(_, lock)| lock) {
             self.asking.retain(|(it, _)| *it != node);
@@ -97,14 +97,14 @@ impl Observer {
     }
 
     /// Records that a client has received a watch event.
-    pub fn see_event(&mut self, client: NodeId) {
+    pub(crate) fn see_event(&mut self, client: NodeId) {
         self.woken = self
             .woken
             .map(|count| count + usize::from(self.asking.iter().any(|(it, _)| *it == client)));
     }
 
     /// Records who holds the lock, and checks One Holder.
-    pub fn see_holders<S: Service>(
+    pub(crate) fn see_holders<S: Service>(
         &mut self,
         holders: NodeSet,
         all: &[Believer],
@@ -131,7 +131,7 @@ impl Observer {
     }
 
     /// Checks Tokens Rise after the resource has received a write.
-    pub fn see_write(&mut self, resource: &Resource) -> Option<(&'static str, String)> {
+    pub(crate) fn see_write(&mut self, resource: &Resource) -> Option<(&'static str, String)> {
         let last = resource.0.last()?;
         let (token, highest) =
             (last.write.token, resource.taken(&last.write.lock).map(|it| it.write.token).max()?);
@@ -163,7 +163,7 @@ impl Observer {
     }
 
     /// The global values that conditions can read.
-    pub fn globals(&self, cluster: &Cluster) -> Vec<(&'static str, Value)> {
+    pub(crate) fn globals(&self, cluster: &Cluster) -> Vec<(&'static str, Value)> {
         let holders = self.now().holders;
         vec![
             ("holder", holders.iter().next().value(cluster)),
@@ -280,7 +280,7 @@ impl Observer {
     }
 
     /// The headline's facts if an earlier holder wrote after a later one.
-    pub fn wrote_late<S: Service>(
+    pub(crate) fn wrote_late<S: Service>(
         &self,
         is_taken: bool,
         now: &Present<S>,
@@ -290,7 +290,7 @@ impl Observer {
     }
 
     /// The headline's facts if several clients believe that they hold an exclusive lock.
-    pub fn several_believe<S: Service>(&self, now: &Present<S>) -> Option<HeadlineFacts> {
+    pub(crate) fn several_believe<S: Service>(&self, now: &Present<S>) -> Option<HeadlineFacts> {
         let believers = self.now().believers;
         let several = capitalised(&in_words(believers.len()));
         let claim = now.claim(self.is_contested, facts![several, believers])?;

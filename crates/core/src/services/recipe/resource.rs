@@ -13,7 +13,7 @@ use quorarium_engine::translation::{msg, tr};
 use std::rc::Rc;
 
 /// Whether the resource checks fencing tokens.
-pub static FENCING: OptionSpec = OptionSpec {
+pub(crate) static FENCING: OptionSpec = OptionSpec {
     name: "fencing",
     kind: OptionKind::Switch,
     default: "off",
@@ -78,7 +78,12 @@ pub struct Resource(pub SharedVec<Arrival>);
 impl Resource {
     /// Accepts or rejects a client's write. The resource cannot ask who holds the lock, so the
     /// write's fencing token is all that it can check.
-    pub fn on_write<S: Service>(&mut self, client: NodeId, write: Write, out: &mut Outbox<S>) {
+    pub(crate) fn on_write<S: Service>(
+        &mut self,
+        client: NodeId,
+        write: Write,
+        out: &mut Outbox<S>,
+    ) {
         let is_checked = out.is_on(&FENCING);
         let token = Text(&write.token);
 
@@ -123,7 +128,7 @@ impl Resource {
     }
 
     /// What it did last.
-    pub fn doing(&self) -> String {
+    pub(crate) fn doing(&self) -> String {
         self.0.last().map_or_else(String::new, |last| match last.is_taken {
             true => tr!("{client}'s write accepted", client = last.name),
             false => tr!("{client}'s write rejected", client = last.name),

@@ -101,7 +101,12 @@ pub struct Session {
 
 impl Column {
     /// Adds a client's belief about a lock. `name` gives the display name of the client's own node.
-    pub fn believe(&mut self, belief: &Belief, observer: &Observer, name: &dyn Fn(&str) -> String) {
+    pub(crate) fn believe(
+        &mut self,
+        belief: &Belief,
+        observer: &Observer,
+        name: &dyn Fn(&str) -> String,
+    ) {
         self.lock = belief.lock;
         self.recipe = belief.recipe.as_ref().map(ToString::to_string);
         let kind = belief.recipe.as_ref().map(|recipe| recipe.kind);

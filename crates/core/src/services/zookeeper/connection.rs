@@ -60,7 +60,7 @@ impl Connection {
 
     /// Handles a read or a ping, which this server serves without the leader. `own_write` is
     /// the session's last pending proposal with its zxid, which only the leader knows.
-    pub fn on_read(
+    pub(crate) fn on_read(
         &mut self,
         packet: Packet,
         own_write: Option<(Packet, Zxid)>,
@@ -90,7 +90,7 @@ impl Connection {
     }
 
     /// Serves the reads and syncs that have nothing left to wait for.
-    pub fn serve_reads(&mut self, tree: &Tree, out: &mut Outbox) {
+    pub(crate) fn serve_reads(&mut self, tree: &Tree, out: &mut Outbox) {
         while matches!(self.queue.first(), Some((_, Some(zxid))) if *zxid <= tree.zxid) {
             let (packet, _) = self.queue.remove(0);
             self.serve_read(&packet, tree, out);

@@ -92,7 +92,7 @@ impl Handle {
     }
 
     /// True if it has a session, as far as it knows.
-    pub fn has_session(&self) -> bool {
+    pub(crate) fn has_session(&self) -> bool {
         matches!(self.state, State::Connected | State::Disconnected)
     }
 
@@ -117,7 +117,7 @@ impl Handle {
     }
 
     /// Like [`Handle::ask`] for a command of the user, which an expired session may reject.
-    pub fn ask_for_user(
+    pub(crate) fn ask_for_user(
         &mut self,
         caller: Caller,
         command: Command,

@@ -65,7 +65,7 @@ impl Message {
     }
 
     /// True if it only keeps sessions alive.
-    pub fn is_upkeep(&self) -> bool {
+    pub(crate) fn is_upkeep(&self) -> bool {
         matches!(
             self,
             Message::Request(Packet { xid: PING_XID, .. })

@@ -46,7 +46,7 @@ impl From<Request> for Command {
 
 impl Request {
     /// This request, once a node is there.
-    pub fn needing(self, path: &str) -> Command {
+    pub(crate) fn needing(self, path: &str) -> Command {
         Command { needs: (path != "/").then(|| path.into()), request: self, extra: None }
     }
 }

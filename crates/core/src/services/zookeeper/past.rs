@@ -38,13 +38,13 @@ impl Past {
     }
 
     /// True if a transaction later than `after`, and no later than `until`, changed the znode at `path`.
-    pub fn has_change(&self, path: &str, after: Zxid, until: Zxid) -> bool {
+    pub(crate) fn has_change(&self, path: &str, after: Zxid, until: Zxid) -> bool {
         let mut later = self.0.iter().rev().take_while(|(zxid, ..)| *zxid > after);
         later.any(|(zxid, changed, _)| *zxid <= until && **changed == *path)
     }
 
     /// True if a read had the outcome that the log up to `zxid` gives.
-    pub fn confirms(
+    pub(crate) fn confirms(
         &self,
         read: Read,
         path: &str,

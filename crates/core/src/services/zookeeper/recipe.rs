@@ -7,9 +7,9 @@
 //! | no node of their own: discovery, configuration, the barrier, the queue | `readers` |
 
 mod claim;
-pub mod lock;
+pub(crate) mod lock;
 mod readers;
-pub mod rules;
+pub(crate) mod rules;
 
 pub use claim::{DECISION, decision, epoch_of};
 
@@ -137,7 +137,7 @@ impl<'r, 'o, 's> Run<'r, 'o, 's> {
         Run { program, handle, out }
     }
 
-    pub fn on_command(&mut self, command: &Command) {
+    pub(crate) fn on_command(&mut self, command: &Command) {
         let program = &mut *self.program;
         match (command, program.step) {
             (Command::Use, _) => program.belief.begin_work(Timer::Work, self.out),
@@ -188,7 +188,7 @@ impl<'r, 'o, 's> Run<'r, 'o, 's> {
     }
 
     /// Handles a change in the state of the client's session.
-    pub fn on_state(&mut self, state: State) {
+    pub(crate) fn on_state(&mut self, state: State) {
         let Some(Recipe { kind, path, .. }) = self.program.recipe().cloned() else { return };
 
         // Ephemeral znodes survive a broken connection, so the recipe does not start over.
@@ -230,7 +230,7 @@ impl<'r, 'o, 's> Run<'r, 'o, 's> {
         self.out.set_timer(Timer::Recipe, BEGIN_ANEW);
     }
 
-    pub fn on_reply(&mut self, number: u64, request: Request, outcome: Outcome) {
+    pub(crate) fn on_reply(&mut self, number: u64, request: Request, outcome: Outcome) {
         match outcome {
             _ if number != self.program.asked => {}
             Outcome::Error(Error::ConnectionLoss) => self.on(Input::Lost(request)),

@@ -55,7 +55,7 @@ impl Tracker {
     }
 
     /// Handles a change of leader.
-    pub fn on_leader(&mut self, tree: &Tree, out: &mut Outbox) {
+    pub(crate) fn on_leader(&mut self, tree: &Tree, out: &mut Outbox) {
         // Every client has to reconnect, so no session belongs to a server anymore.
         self.0.iter_mut().for_each(|it| it.owner = None);
 

@@ -145,7 +145,7 @@ impl Tree {
     }
 
     /// The first orphan that these changes have left in a tree that had none.
-    pub fn orphan_after(&self, changes: &[Change]) -> Option<&Rc<Znode>> {
+    pub(crate) fn orphan_after(&self, changes: &[Change]) -> Option<&Rc<Znode>> {
         let is_orphan = |node: &&Rc<Znode>| self.is_orphan(node);
         let has_orphan = |path: &str| self.children(path).any(|child| self.is_orphan(child));
         let may_leave_one = |change: &Change| match change {
@@ -178,7 +178,7 @@ impl Tree {
     }
 
     /// Computes the transaction for a write, assuming that it is applied next with this zxid.
-    pub fn transaction_for(&self, packet: &Packet, zxid: Zxid) -> Transaction {
+    pub(crate) fn transaction_for(&self, packet: &Packet, zxid: Zxid) -> Transaction {
         match self.result(packet, zxid) {
             Ok((changes, outcome)) => Transaction { packet: packet.clone(), changes, outcome },
             Err(error) => Transaction::failed(packet, error),

@@ -59,7 +59,7 @@ pub enum WatchType {
 pub struct Watch(pub WatchType, pub Path);
 
 impl Watch {
-    pub fn is_fired_by(&self, Event(what, path): &Event) -> bool {
+    pub(crate) fn is_fired_by(&self, Event(what, path): &Event) -> bool {
         *path == self.1
             && (*what == EventType::Deleted
                 || (*what == EventType::Children) == (self.0 == WatchType::Children))

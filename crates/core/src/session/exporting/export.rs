@@ -32,7 +32,11 @@ pub fn scenario(history: &History, set_up: &str) -> String {
 }
 
 /// The same with an annotation at a point of it; none if the present state is before that point.
-pub fn annotated(history: &History, set_up: &str, annotation: &Annotation) -> Option<String> {
+pub(crate) fn annotated(
+    history: &History,
+    set_up: &str,
+    annotation: &Annotation,
+) -> Option<String> {
     let mut exporter = Exporter::new(history, set_up);
     exporter.tell_present_branch(Some(annotation));
     (annotation.at <= HistoryPoint::of(history.world())).then_some(exporter.text)

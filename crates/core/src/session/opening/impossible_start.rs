@@ -30,7 +30,7 @@ impl Session {
     }
 
     /// The description of a violation, followed by [`Session::blame`].
-    pub fn with_blame(&self, violation: &str) -> String {
+    pub(crate) fn with_blame(&self, violation: &str) -> String {
         match self.blame() {
             Some(blame) => format!("{violation} {blame}").trim_start().to_string(),
             None => violation.to_string(),

@@ -33,7 +33,7 @@ use quorarium_engine::sim::{load, network};
 use std::fmt::Write;
 
 /// The error of a line that asks for many runs.
-pub const AN_EXPERIMENT: &str = "this is an experiment: run it with `quorarium measure`, or open it on the Experiments page (#/speed)";
+pub(crate) const AN_EXPERIMENT: &str = "this is an experiment: run it with `quorarium measure`, or open it on the Experiments page (#/speed)";
 
 /// The error of a line that needs many groups.
 pub const MULTI_RAFT: &str = "this statement is for Multi-Raft scenarios (`cluster multi-raft`), which open on the Multi-Raft page (#/multi-raft)";
@@ -377,7 +377,7 @@ pub fn after_setup(scenario: &Scenario) -> impl Iterator<Item = (u32, &Statement
 }
 
 /// Checks that there is an option of this name.
-pub fn check_option<'c>(
+pub(crate) fn check_option<'c>(
     options: impl Iterator<Item = &'c OptionSpec>,
     option: &Word,
 ) -> Result<(), Diagnostic> {

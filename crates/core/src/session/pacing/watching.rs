@@ -64,9 +64,6 @@ const SKIPPED_MAX: usize = 2_000;
 /// The same while a service waits for a long timer, such as that of an eviction.
 const SKIPPED_IN_A_WAIT_MAX: usize = 40_000;
 
-/// The shortest latency of the default network.
-pub const LATENCY: Micros = Micros(500);
-
 /// How long to show an idle period, in real milliseconds.
 pub fn silence(length: Micros) -> u64 {
     (length.0 / IDLE_SPEED).min(IDLE_MS_MAX)

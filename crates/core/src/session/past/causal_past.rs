@@ -4,7 +4,7 @@ use quorarium_engine::sim::event::EventKind;
 use quorarium_engine::sim::history::{NOBODY, Record};
 
 /// The maximum number of steps that the search goes back. Older steps are treated as known.
-pub const FOLLOWED_BACK: u64 = 8_192;
+pub(crate) const FOLLOWED_BACK: u64 = 8_192;
 
 /// The causal past of a step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

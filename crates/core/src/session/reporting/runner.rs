@@ -99,7 +99,7 @@ pub fn run_scenario(text: &str, file: &str, wants_json: bool) -> Outcome {
 }
 
 /// The same with the steps listed, and with a limit to them: a move beyond it is refused.
-pub fn run_within(text: &str, file: &str, steps: u64) -> Outcome {
+pub(crate) fn run_within(text: &str, file: &str, steps: u64) -> Outcome {
     with_steps(file, |on_step| {
         play_reviewed(text, |session| session.limit(Some(steps)), Some(on_step), &mut |_, _, _| {})
     })

@@ -66,7 +66,7 @@ impl Session {
     }
 
     /// True if a statement failed because the shared limit was reached.
-    pub fn is_spent(&self) -> bool {
+    pub(crate) fn is_spent(&self) -> bool {
         self.budget.is_shared && self.budget.left.is_none()
     }
 

@@ -142,7 +142,7 @@ impl MultiRaftSession {
     }
 
     /// Like [`MultiRaftSession::run`], with the user's limit on the events of both the scenario and each statement.
-    pub fn run_within(
+    pub(crate) fn run_within(
         text: &str,
         watched: Option<RangeId>,
         max_events: Option<u64>,
@@ -217,7 +217,11 @@ impl MultiRaftSession {
     }
 
     /// Like [`MultiRaftSession::perform`], but fails after this many events.
-    pub fn perform_within(&mut self, statement: &Statement, events: u64) -> Result<(), Diagnostic> {
+    pub(crate) fn perform_within(
+        &mut self,
+        statement: &Statement,
+        events: u64,
+    ) -> Result<(), Diagnostic> {
         self.stop();
         self.enqueue(statement.clone());
         self.proceed(events)?;
@@ -309,7 +313,7 @@ impl MultiRaftSession {
     }
 
     /// Like [`MultiRaftSession::to_scenario`], with at most this many actions and settings.
-    pub fn scenario_within(&self, instant: Micros, moves: usize) -> String {
+    pub(crate) fn scenario_within(&self, instant: Micros, moves: usize) -> String {
         let (moves, later) = self.moves.split_at(moves.min(self.moves.len()));
         let end = later.first().map(|(at, _)| *at).filter(|at| at.time == instant);
 

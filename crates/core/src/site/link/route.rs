@@ -161,7 +161,7 @@ impl Route {
     }
 
     /// True for the pages that can open one of their runs in a lab.
-    pub fn opens_labs(&self) -> bool {
+    pub(crate) fn opens_labs(&self) -> bool {
         self.is_playable() || matches!(self, Route::Learn { .. } | Route::Reference { .. })
     }
 

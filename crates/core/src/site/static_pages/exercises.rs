@@ -69,7 +69,7 @@ impl Exercises {
     }
 
     /// The section that is only printed.
-    pub fn answer_key(&self) -> String {
+    pub(crate) fn answer_key(&self) -> String {
         if self.answers.is_empty() {
             return String::new();
         }

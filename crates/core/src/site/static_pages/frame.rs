@@ -41,7 +41,7 @@ impl Address<'_> {
     }
 
     /// The link from this page to `learn/`.
-    pub fn of_index(&self) -> String {
+    pub(crate) fn of_index(&self) -> String {
         match self.folder().matches('/').count() {
             0 => "./".to_string(),
             depth => "../".repeat(depth),

@@ -27,7 +27,7 @@ impl Passages {
         }
     }
 
-    pub fn mark_as_setup(&mut self, id: &str) {
+    pub(crate) fn mark_as_setup(&mut self, id: &str) {
         self.0 += &format!("setup\t{id}\n");
     }
 }

@@ -61,7 +61,7 @@ impl Plan {
     }
 
     /// The plan for a typed condition. It gets the bounds of the question that has the same condition, if there is one.
-    pub fn of_condition(text: &str, topics: &Topics, world: &World) -> Plan {
+    pub(crate) fn of_condition(text: &str, topics: &Topics, world: &World) -> Plan {
         let planner = Planner::new(topics, world);
         let mut questions = Question::all(topics).into_iter().filter(|it| !it.is_list());
         let same =

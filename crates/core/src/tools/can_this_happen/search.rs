@@ -77,7 +77,7 @@ impl Verdict {
     }
 
     /// True if the search has ended with neither a run nor a proof.
-    pub fn is_inconclusive(self) -> bool {
+    pub(crate) fn is_inconclusive(self) -> bool {
         matches!(self, Verdict::NotFound | Verdict::Unfinished)
     }
 }

@@ -116,7 +116,7 @@ impl Topics {
     }
 
     /// The last entries of the most up-to-date log.
-    pub fn newest_entries(&self) -> &[Entry] {
+    pub(crate) fn newest_entries(&self) -> &[Entry] {
         let log = self.logs.get(self.newest).map_or(&[][..], Vec::as_slice);
         &log[log.len().saturating_sub(LISTED_MAX)..]
     }
@@ -139,19 +139,19 @@ impl Topics {
     }
 
     /// The name of each entry's owner, or nothing if one log has them all.
-    pub fn owners<'a>(&self, entries: impl Iterator<Item = &'a Entry>) -> Vec<String> {
+    pub(crate) fn owners<'a>(&self, entries: impl Iterator<Item = &'a Entry>) -> Vec<String> {
         let owners: Vec<usize> = entries.filter_map(|it| self.owner(it)).collect();
         let differ = owners.iter().any(|it| *it != self.newest);
         owners.into_iter().filter(|_| differ).map(|it| self.nodes[it].clone()).collect()
     }
 
     /// True if another log has a different entry at the same index.
-    pub fn has_rival(&self, entry: &Entry) -> bool {
+    pub(crate) fn has_rival(&self, entry: &Entry) -> bool {
         self.entries.iter().filter(|it| it.index == entry.index).count() > 1
     }
 
     /// The values that can be asked about, with the new one last.
-    pub fn all_values(&self) -> impl Iterator<Item = &String> {
+    pub(crate) fn all_values(&self) -> impl Iterator<Item = &String> {
         self.values.iter().chain(&self.new_value)
     }
 }

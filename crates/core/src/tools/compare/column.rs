@@ -58,7 +58,7 @@ impl Column<'_> {
     }
 
     /// The statement that this column should perform, or `None` if the line is for another protocol.
-    pub fn statement_for<'l>(&self, statement: &'l Statement) -> Option<&'l Statement> {
+    pub(crate) fn statement_for<'l>(&self, statement: &'l Statement) -> Option<&'l Statement> {
         match statement {
             Statement::In { protocol, statement } => {
                 (*protocol == self.said.cluster.protocol).then_some(&**statement)

@@ -23,10 +23,10 @@ pub const BAND_HEIGHT: u32 = 64;
 pub const SCRIPT_HEIGHT: u32 = 76;
 
 /// The margins of the script, in pixels: on the left for its label, and on the right for half of the last mark.
-pub const SCRIPT_SIDES: (i32, i32) = (100, 28);
+pub(crate) const SCRIPT_SIDES: (i32, i32) = (100, 28);
 
 /// The margins on a screen that is too narrow for the label.
-pub const NARROW_SIDES: (i32, i32) = (16, 16);
+pub(crate) const NARROW_SIDES: (i32, i32) = (16, 16);
 
 /// A time scale across a picture.
 #[derive(Clone, Copy)]

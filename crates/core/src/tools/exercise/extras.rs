@@ -44,7 +44,7 @@ impl Extras {
     }
 
     /// The scenario with these fields in its `tell` lines, or `None` if none of those lines lacks any.
-    pub fn added_to(&self, text: &str) -> Option<String> {
+    pub(crate) fn added_to(&self, text: &str) -> Option<String> {
         let completed: Vec<_> = text.lines().map(|line| self.completed(line)).collect();
         let lines = text.lines().zip(&completed).map(|(old, new)| new.as_deref().unwrap_or(old));
         completed.iter().any(Option::is_some).then(|| lines.flat_map(|it| [it, "\n"]).collect())

@@ -47,7 +47,7 @@ impl Ending {
 }
 
 /// A scenario with further setup lines after its `cluster` line.
-pub fn with_setup(text: &str, setup: &[String]) -> String {
+pub(crate) fn with_setup(text: &str, setup: &[String]) -> String {
     let lines = text.lines().flat_map(|line| {
         let added = if first_word(line).0 == "cluster" { setup } else { &[] };
         [line].into_iter().chain(added.iter().map(String::as_str))

@@ -94,7 +94,7 @@ pub struct Counterexample {
 }
 
 /// The step at which the failure occurred in a session.
-pub fn failure_step(session: &Session, failure: Failure) -> u64 {
+pub(crate) fn failure_step(session: &Session, failure: Failure) -> u64 {
     let breach = session.world().breaches().iter().find(|it| it.invariant == failure.theorem());
     breach.filter(|_| failure != Failure::LostWrite).map_or(session.last_step(), |it| it.step)
 }

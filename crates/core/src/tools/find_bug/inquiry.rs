@@ -25,7 +25,7 @@ const SPARE_SLICES: u32 = 300;
 const SETUP_SLICES: u32 = 50;
 
 /// The highest effort of a task.
-pub const EFFORT_MAX: u8 = 3;
+pub(crate) const EFFORT_MAX: u8 = 3;
 
 /// What to look for, and how hard.
 #[derive(Clone, Debug, Serialize, Deserialize)]

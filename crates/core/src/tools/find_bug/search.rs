@@ -18,7 +18,7 @@ use quorarium_engine::sim::world::World;
 use serde::{Deserialize, Serialize};
 
 /// The number of events after which the swarm gives up.
-pub const EVENTS_MAX: u64 = 450_000;
+pub(crate) const EVENTS_MAX: u64 = 450_000;
 
 /// The number of events that the swarm runs after the first failure. Trying more seeds helps more than further shrinking.
 const EVENTS_MORE: u64 = 100_000;
@@ -38,7 +38,8 @@ const BY_HAND_FIRST: u32 = 600;
 const TURNS: u32 = 50;
 
 /// The limits of a search in a browser tab. A search that copies whole worlds is slower, so it gets a fraction of them.
-pub const LIMITS: Limits = Limits { depth: usize::MAX, situations: 3_000_000, bytes: 256 << 20 };
+pub(crate) const LIMITS: Limits =
+    Limits { depth: usize::MAX, situations: 3_000_000, bytes: 256 << 20 };
 const SLOWER: usize = 60;
 
 /// The maximum number of states in a search with narrow bounds.
@@ -96,18 +97,6 @@ impl Searched {
         (self.is_exhausted, self.is_out_of_memory) =
             (matches!(end, Some(End::Exhausted)), matches!(end, Some(End::Memory)));
     }
-}
-
-/// Picks a few well-separated values from a list of decreasing lengths: the first, at most two more, and the last.
-pub fn milestones(lengths: &[u64]) -> Vec<u64> {
-    let Some((last, earlier)) = lengths.split_last() else { return Vec::new() };
-    let mut kept: Vec<u64> = Vec::new();
-    for &steps in earlier {
-        if kept.len() < 3 && kept.last().is_none_or(|before| 5 * steps <= 3 * before) {
-            kept.push(steps);
-        }
-    }
-    kept.into_iter().chain([*last]).collect()
 }
 
 impl Progress {

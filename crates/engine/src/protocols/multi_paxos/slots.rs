@@ -207,7 +207,10 @@ impl<T: Clone> Slots<T> {
 
 impl<T: PartialEq> Slots<T> {
     /// The values here that another one does not have in the same slots, in order.
-    pub fn changed_since<'s>(&'s self, other: &'s Slots<T>) -> impl Iterator<Item = (u64, &'s T)> {
+    pub(crate) fn changed_since<'s>(
+        &'s self,
+        other: &'s Slots<T>,
+    ) -> impl Iterator<Item = (u64, &'s T)> {
         self.new_since(Some(other)).into_iter()
     }
 

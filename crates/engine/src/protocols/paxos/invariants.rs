@@ -3,7 +3,7 @@
 
 #[cfg(test)]
 pub(super) mod full_scan;
-pub mod ghost;
+mod ghost;
 mod open;
 mod requests;
 

@@ -30,7 +30,7 @@ use crate::protocols::ballot::Ballot;
 use crate::translation::{lookup, msg};
 
 /// The nodes that propose values.
-pub const PROPOSERS: MemberRole = MemberRole {
+pub(crate) const PROPOSERS: MemberRole = MemberRole {
     name: "proposer",
     plural: "proposers",
     letter: 'P',
@@ -50,7 +50,7 @@ pub const ACCEPTORS: MemberRole = MemberRole {
     is_combined: false,
 };
 /// The nodes that learn the chosen value.
-pub const LEARNERS: MemberRole = MemberRole {
+pub(crate) const LEARNERS: MemberRole = MemberRole {
     name: "learner",
     plural: "learners",
     letter: 'L',

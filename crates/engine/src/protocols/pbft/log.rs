@@ -53,7 +53,7 @@ impl Slot {
     }
 
     /// True if the replica has prepared the assignment that it accepted.
-    pub fn is_prepared(&self) -> bool {
+    pub(crate) fn is_prepared(&self) -> bool {
         self.prepared.as_ref().is_some_and(|it| Some(&it.assignment) == self.accepted.as_ref())
     }
 

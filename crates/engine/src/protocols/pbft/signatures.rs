@@ -123,7 +123,7 @@ impl Received {
         self.signatures.get(&(node, statement)).copied().unwrap_or_default()
     }
 
-    pub fn add_request(&mut self, node: NodeId, request: &Command) {
+    pub(crate) fn add_request(&mut self, node: NodeId, request: &Command) {
         if request.call().is_some() && !self.get(node, of_request(request)).has_author {
             self.add(node, of_request(request), AUTHOR);
             self.requests.entry(node).or_default().push(request.clone());

@@ -185,7 +185,7 @@ impl Log {
     ///
     /// Source: the optimisation at the end of §5.3, in the form in which etcd's
     /// `findConflictByTerm` has it.
-    pub fn find_conflict_by_term(&self, term: u64, index: u64) -> Position {
+    pub(crate) fn find_conflict_by_term(&self, term: u64, index: u64) -> Position {
         let start = index.min(self.last_index());
         let found = (self.start.0.index..=start).rev().find_map(|index| {
             let here = self.term(index)?;
@@ -195,12 +195,12 @@ impl Log {
     }
 
     /// The digest of all entries up to `index`, including those that a snapshot covers.
-    pub fn prefix_digest(&self, index: u64) -> u64 {
+    pub(crate) fn prefix_digest(&self, index: u64) -> u64 {
         self.entries.prefix_digest(self.length_to(index))
     }
 
     /// The last configuration entry up to `index`, with its index.
-    pub fn config_before(&self, index: u64) -> Option<(u64, &Configuration)> {
+    pub(crate) fn config_before(&self, index: u64) -> Option<(u64, &Configuration)> {
         let indexes = (self.start.0.index + 1..=index.min(self.last_index())).rev();
         indexes.into_iter().find_map(|index| Some((index, self.get(index)?.command.config()?)))
     }

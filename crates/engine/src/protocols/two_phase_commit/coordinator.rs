@@ -126,7 +126,11 @@ impl Coordinator {
     }
 
     /// Continues once a record is durable. Returns the record to log next, if any.
-    pub fn on_logged<P: Host>(&mut self, record: Record, out: &mut Outbox<P>) -> Option<Record> {
+    pub(crate) fn on_logged<P: Host>(
+        &mut self,
+        record: Record,
+        out: &mut Outbox<P>,
+    ) -> Option<Record> {
         // Nothing waits for an end record, or for a start record that an abort has overtaken.
         if self.phase != Phase::Logging(record) {
             return None;
@@ -171,7 +175,7 @@ impl Coordinator {
 
     /// Handles a timeout while votes or acknowledgments are missing. Returns the record to log
     /// next, if any.
-    pub fn on_timeout<P: Host>(&mut self, out: &mut Outbox<P>) -> Option<Record> {
+    pub(crate) fn on_timeout<P: Host>(&mut self, out: &mut Outbox<P>) -> Option<Record> {
         let missing = self.missing(participants(out.cluster()));
 
         match self.phase {

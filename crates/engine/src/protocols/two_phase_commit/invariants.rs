@@ -21,7 +21,7 @@ pub struct Ghost {
 }
 
 impl Ghost {
-    pub fn deciders(&self, decision: Decision) -> NodeSet {
+    pub(crate) fn deciders(&self, decision: Decision) -> NodeSet {
         self.decided[decision as usize]
     }
 

@@ -122,7 +122,7 @@ impl Participant {
     }
 
     /// Handles a timeout while the participant is waiting for Prepare or for the decision.
-    pub fn on_timeout<P: Host>(&mut self, disk: &mut Persistent, out: &mut Outbox<P>) {
+    pub(crate) fn on_timeout<P: Host>(&mut self, disk: &mut Persistent, out: &mut Outbox<P>) {
         match self.status {
             // The coordinator cannot commit without this participant's vote, so aborting is safe.
             Status::Working => self.abort_unilaterally(disk, out),
@@ -156,7 +156,11 @@ impl Participant {
     }
 
     /// Handles a request to abort that does not come from the coordinator.
-    pub fn on_request_to_abort<P: Host>(&mut self, disk: &mut Persistent, out: &mut Outbox<P>) {
+    pub(crate) fn on_request_to_abort<P: Host>(
+        &mut self,
+        disk: &mut Persistent,
+        out: &mut Outbox<P>,
+    ) {
         match self.status {
             Status::Working => self.abort_unilaterally(disk, out),
 

@@ -21,7 +21,7 @@ impl Decision {
     }
 
     /// The decision that a client asks for. The world rejects any other value.
-    pub fn requested(value: &Command) -> Decision {
+    pub(crate) fn requested(value: &Command) -> Decision {
         Record::parse(value).and_then(Record::decision).unwrap_or(Decision::Commit)
     }
 

@@ -70,7 +70,7 @@ impl Unsynced {
     }
 
     /// The decision that a node has in memory, unless its record is still waiting for the disk.
-    pub fn durable_decision(&self, in_memory: Option<Decision>) -> Option<Decision> {
+    pub(crate) fn durable_decision(&self, in_memory: Option<Decision>) -> Option<Decision> {
         in_memory.filter(|decision| self.awaited() != Some(Record::Decided(*decision)))
     }
 

@@ -39,7 +39,7 @@ impl Replica {
     }
 
     /// Takes a step of Raft, and then whatever steps of the coordinator follow from it.
-    pub fn run_raft(&mut self, out: Out, step: impl FnOnce(&mut Raft, &mut Outbox<Raft>)) {
+    pub(crate) fn run_raft(&mut self, out: Out, step: impl FnOnce(&mut Raft, &mut Outbox<Raft>)) {
         let was_leader = self.raft.status().leads;
         let ((), effects) = out.nested(|out| step(&mut self.raft, out));
         let is_leader = self.raft.status().leads;

@@ -28,7 +28,7 @@ impl Zxid {
     pub const ZERO: Zxid = Zxid { epoch: 0, counter: 0 };
 
     /// The zxid of a NEWLEADER in ZooKeeper: the epoch with counter 0.
-    pub fn of_epoch(epoch: u64) -> Self {
+    pub(crate) fn of_epoch(epoch: u64) -> Self {
         Zxid { epoch, counter: 0 }
     }
 
@@ -171,7 +171,7 @@ impl History {
     }
 
     /// The last index whose zxid is not above this one; 0 if there is none.
-    pub fn index_up_to(&self, zxid: Zxid) -> u64 {
+    pub(crate) fn index_up_to(&self, zxid: Zxid) -> u64 {
         let unsorted = self.unsorted().find(|index| self.zxid(*index) <= zxid);
         unsorted.unwrap_or_else(|| self.search_sorted(zxid))
     }
@@ -212,12 +212,12 @@ impl History {
     }
 
     /// The digest of the first `index` transactions.
-    pub fn prefix_digest(&self, index: u64) -> u64 {
+    pub(crate) fn prefix_digest(&self, index: u64) -> u64 {
         self.transactions.prefix_digest(usize::try_from(index).unwrap_or(usize::MAX))
     }
 
     /// The length of the common prefix of two histories.
-    pub fn common_with(&self, other: &History) -> u64 {
+    pub(crate) fn common_with(&self, other: &History) -> u64 {
         let is_common = |index| self.prefix_digest(index) == other.prefix_digest(index);
         last_where(self.len().min(other.len()), is_common)
     }

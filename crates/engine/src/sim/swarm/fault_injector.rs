@@ -37,7 +37,7 @@ impl FaultInjector {
     }
 
     /// Leaves out the faults that would stall the cluster, because a censor is already attacking it.
-    pub fn spare_the_network(&mut self) {
+    pub(crate) fn spare_the_network(&mut self) {
         use Fault::{Crash, Cut, CutOneWay, Pair, Partition, Pause};
         self.config
             .menu
@@ -45,7 +45,7 @@ impl FaultInjector {
     }
 
     /// Decides at random whether the injector acts next, instead of the world.
-    pub fn has_the_turn(&mut self, world: &World) -> bool {
+    pub(crate) fn has_the_turn(&mut self, world: &World) -> bool {
         self.rng.random_ratio(self.config.pace, 1000) || is_dormant(world)
     }
 

@@ -56,7 +56,7 @@ impl Liars {
     }
 
     /// True if the adversary controls the network too.
-    pub fn has_censor(&self) -> bool {
+    pub(crate) fn has_censor(&self) -> bool {
         self.censor.is_some()
     }
 
@@ -66,7 +66,7 @@ impl Liars {
     }
 
     /// Picks the nodes that become Byzantine. The first node is favored, because it is the first primary of PBFT.
-    pub fn recruit(&mut self, world: &World, count: usize) -> Vec<Action> {
+    pub(crate) fn recruit(&mut self, world: &World, count: usize) -> Vec<Action> {
         let mut nodes: Vec<NodeId> = world.cluster().nodes().collect();
         let mut liars = Vec::new();
         while liars.len() < count && !nodes.is_empty() {

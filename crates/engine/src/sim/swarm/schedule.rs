@@ -240,7 +240,7 @@ impl Recorder {
 
 /// Removes the line that duplicates a message, and uses the original in place of the copy. Returns `None` if the line at
 /// `index` is not a duplication.
-pub fn without_copy(lines: &[Line], index: usize) -> Option<Vec<Line>> {
+pub(crate) fn without_copy(lines: &[Line], index: usize) -> Option<Vec<Line>> {
     let (number, RecordedAction::Duplicate(first)) = *lines.get(index)? else { return None };
     let is_copy = |it: &MessageName| {
         let is_later = it.made_in == number || (it.made_in == first.made_in && it.nth > first.nth);

@@ -208,7 +208,7 @@ impl World {
     }
 
     /// True if a leader has started a membership change.
-    pub fn has_changed_members(&self) -> bool {
+    pub(crate) fn has_changed_members(&self) -> bool {
         self.operator.has_changed_members
     }
 

@@ -32,7 +32,7 @@ impl World {
     }
 
     /// The digest of the nodes and their links, without the messages in flight.
-    pub fn nodes_digest(&self, theory: &Theory) -> u64 {
+    pub(crate) fn nodes_digest(&self, theory: &Theory) -> u64 {
         let mut digest = Digest::new();
         self.links.hash(&mut digest);
         for host in &self.hosts {
@@ -67,7 +67,7 @@ impl World {
     }
 
     /// The digest of the messages in flight. Their order counts only where they cannot overtake each other.
-    pub fn messages_digest(&self) -> u64 {
+    pub(crate) fn messages_digest(&self) -> u64 {
         let digests = self
             .queued()
             .map(|(it, ahead)| Digest::of(&(content(it.from, it.to, &it.body), ahead)));
@@ -75,7 +75,7 @@ impl World {
     }
 
     /// The digest of the whole state.
-    pub fn state_digest(&self, theory: &Theory) -> u64 {
+    pub(crate) fn state_digest(&self, theory: &Theory) -> u64 {
         Digest::of(&(self.nodes_digest(theory), self.messages_digest(), (theory.past)(&self.ghost)))
     }
 

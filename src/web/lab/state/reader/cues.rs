@@ -87,7 +87,7 @@ impl<'s> Place<'s> {
     }
 
     /// True if the run stands at a cue, or before the first one.
-    pub fn is_at_rest(&self) -> bool {
+    pub(crate) fn is_at_rest(&self) -> bool {
         self.is_at_cue || (self.passed.is_none() && !self.is_replaying)
     }
 
@@ -119,7 +119,7 @@ impl<'s> Place<'s> {
     }
 
     /// True at a question and on the way to it, where a tally could give the answer away.
-    pub fn hides_counts(&self) -> bool {
+    pub(crate) fn hides_counts(&self) -> bool {
         self.is_asking()
             || (self.is_replaying && self.next().is_some_and(|it| self.cues[it].is_question))
     }
@@ -146,7 +146,7 @@ pub struct Words {
 
 impl Words {
     /// The words of a what-if, while it plays and at its outcome.
-    pub fn of_what_if(state: &LabState) -> Option<Words> {
+    pub(crate) fn of_what_if(state: &LabState) -> Option<Words> {
         let WhatIfWords { headline, line, .. } = state.what_if_words()?;
         Some(Words {
             lead_in: tr!("What if?").to_string(),

@@ -6,11 +6,6 @@ use crate::web::lab::state::story::StoryTab;
 use quorarium_core::scenario::drawing::PictureChoice;
 use quorarium_core::site::link::ready::KUBERNETES;
 use quorarium_core::site::link::{Link, Query, View};
-use quorarium_engine::translation::msg;
-
-/// The error for a run that does not fit in a link.
-pub const TOO_LONG: &str =
-    msg!("This run is too long to fit in a link. Save it to a file instead.");
 
 /// The link to the current step, which is rebuilt when the reader acts or pauses.
 #[derive(Default)]

@@ -10,7 +10,6 @@ const HEAD: &str = "#: opens 1 ";
 
 impl LabState {
     /// The run as a file, with its step, its view and its picture. A story opens at its first stop.
-    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
     pub(crate) fn saved_text(&self) -> String {
         let Link { step, branch, view, shows_history, .. } = self.link().0;
         let is_story = reader::is_story(self.run.session());

@@ -238,7 +238,7 @@ impl LabState {
     }
 
     /// Shows a notice that a link or file could not be opened, and keeps the current run.
-    pub fn not_opened(&mut self, problem: String) {
+    pub(crate) fn not_opened(&mut self, problem: String) {
         self.view_options.sheet = None;
         self.sharing.is_opening = false;
         self.sharing.withheld = None;

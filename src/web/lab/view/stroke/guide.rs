@@ -17,7 +17,6 @@ const COVERED_LEAST: i32 = 40;
 
 /// A dotted line on the picture.
 #[derive(Clone, Debug)]
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub struct Guide {
     pub ends: [Point; 2],
     /// What a stroke along it cuts, and the statement for that.
@@ -35,13 +34,13 @@ impl Guide {
         (((x * run + y * rise) / length) as i32, ((y * run - x * rise) / length).abs() as i32)
     }
 
-    pub fn is_under(&self, point: Point) -> bool {
+    pub(crate) fn is_under(&self, point: Point) -> bool {
         let (along, aside) = self.offset(point);
         aside <= ON_LINE && (-ON_LINE..=whole_length(&self.ends) + ON_LINE).contains(&along)
     }
 
     /// True if a stroke means this line. One that starts on the line's tag may go in any direction.
-    pub fn is_followed_by(&self, stroke: &[Point], is_from_tag: bool) -> bool {
+    pub(crate) fn is_followed_by(&self, stroke: &[Point], is_from_tag: bool) -> bool {
         // A ring is about the nodes inside it, wherever it starts.
         if is_loop(stroke) {
             return false;

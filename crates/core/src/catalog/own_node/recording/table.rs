@@ -67,7 +67,7 @@ impl Table {
     }
 
     /// The number in a stored text's `state`, if no entry so far has that number and a state.
-    pub fn broken_reference(&self, stored: &str) -> Option<u64> {
+    pub(crate) fn broken_reference(&self, stored: &str) -> Option<u64> {
         reference_in(stored).map(|it| it.1).filter(|number| self.state(*number).is_none())
     }
 

@@ -140,7 +140,7 @@ impl Board {
     }
 
     /// Draws a word and then a row of chips, unless there are none.
-    pub fn named_row(&mut self, word: &str, chips: &[Chip], (x, y): (i32, i32), right: i32) {
+    pub(crate) fn named_row(&mut self, word: &str, chips: &[Chip], (x, y): (i32, i32), right: i32) {
         if !chips.is_empty() {
             self.pen.text("cause", x, y + 5, word);
             let left = x + LABEL.pixels(word) + 6;

@@ -18,7 +18,7 @@ use quorarium_engine::protocol::value::grouped;
 use quorarium_engine::translation::tr;
 
 /// The most ranges that are drawn.
-pub const RANGES_MAX: usize = 5;
+pub(crate) const RANGES_MAX: usize = 5;
 
 /// The space at the edges, and between two bands. Like all lengths here, it is in tenths of a pixel.
 const SPACE: i32 = 70;

@@ -28,7 +28,7 @@ pub struct Window {
 
 impl Window {
     /// The default length, which is enough for a store's failure and the recovery from it.
-    pub const USUAL: Micros = Micros(16 * SECOND.0);
+    pub(crate) const USUAL: Micros = Micros(16 * SECOND.0);
 
     /// A window of the default length that starts about `before` seconds before an instant.
     pub fn around(instant: Micros, before: u64) -> Window {

@@ -156,7 +156,7 @@ impl<'s> Plan<'s> {
     }
 
     /// True if each proposer has a dock of its own. A partition reorders the nodes, so they then share one.
-    pub fn has_own_docks(&self) -> bool {
+    pub(crate) fn has_own_docks(&self) -> bool {
         self.has_asides && self.scene.sides().is_empty()
     }
 

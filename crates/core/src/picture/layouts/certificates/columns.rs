@@ -38,11 +38,11 @@ impl ShownCertificate {
     }
 
     /// True if the first signature is the primary's PrePrepare.
-    pub fn has_pre_prepare(self) -> bool {
+    pub(crate) fn has_pre_prepare(self) -> bool {
         self.title == "Prepare"
     }
 
-    pub fn is_counted_by(self, count: &Count) -> bool {
+    pub(crate) fn is_counted_by(self, count: &Count) -> bool {
         let kind = match self.title {
             "Prepare" => CountKind::Accepts,
             "Commit" => CountKind::Prepares,
@@ -108,7 +108,7 @@ pub struct Column {
 
 impl Column {
     /// The width of the plus sign after a PrePrepare.
-    pub fn plus(&self) -> i32 {
+    pub(crate) fn plus(&self) -> i32 {
         if self.subject.has_pre_prepare() && self.subject.needed > 1 {
             40 + self.radius * 2 / 3
         } else {
@@ -123,7 +123,7 @@ impl Column {
     }
 
     /// The right edge of the last signature.
-    pub fn end_of_signatures(&self) -> i32 {
+    pub(crate) fn end_of_signatures(&self) -> i32 {
         self.place(self.subject.needed.max(1) - 1) + 2 * self.radius
     }
 

@@ -111,7 +111,7 @@ impl<'s> Plan<'s> {
     }
 
     /// The area for the label below an API server, if it has room.
-    pub fn api_label(&self, layout: &Layout, api: usize) -> Option<Bounds> {
+    pub(crate) fn api_label(&self, layout: &Layout, api: usize) -> Option<Bounds> {
         let (x, y) = layout.center(api);
         let top = y
             + self.radius

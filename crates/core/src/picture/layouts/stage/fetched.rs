@@ -114,7 +114,7 @@ mod chunks {
     }
 
     #[wasm_split_helpers::wasm_split(two_phase_commit_raft, fallible)]
-    pub fn transaction_over_raft() -> Result<(), Missing> {
+    pub(crate) fn transaction_over_raft() -> Result<(), Missing> {
         TRANSACTION_STAGE.provide(&TRANSACTION);
         Ok(())
     }
@@ -126,14 +126,14 @@ mod chunks {
     }
 
     #[wasm_split_helpers::wasm_split(etcd, fallible)]
-    pub fn etcd_stages() -> Result<(), Missing> {
+    pub(crate) fn etcd_stages() -> Result<(), Missing> {
         RECIPES_STAGES.provide(&recipes::STAGES);
         ETCD_STAGES.provide(&etcd::STAGES);
         Ok(())
     }
 
     #[wasm_split_helpers::wasm_split(zookeeper, fallible)]
-    pub fn zookeeper_stages() -> Result<(), Missing> {
+    pub(crate) fn zookeeper_stages() -> Result<(), Missing> {
         RECIPES_STAGES.provide(&recipes::STAGES);
         Ok(())
     }

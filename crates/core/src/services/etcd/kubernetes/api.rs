@@ -49,7 +49,7 @@ impl Selector {
     }
 
     /// Those among these objects.
-    pub fn among(&self, objects: &Objects) -> Objects {
+    pub(crate) fn among(&self, objects: &Objects) -> Objects {
         objects.select(&|object| self.matches(object))
     }
 }
@@ -109,7 +109,7 @@ impl Verb {
     }
 
     /// True if a component asks it only to stay informed, or to keep its Lease.
-    pub fn is_upkeep(&self) -> bool {
+    pub(crate) fn is_upkeep(&self) -> bool {
         self.words().1.is_none_or(|id| id.kind == Kind::Lease)
     }
 }

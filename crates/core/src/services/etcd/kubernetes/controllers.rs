@@ -43,7 +43,7 @@ impl Health {
 }
 
 impl Controllers {
-    pub fn reconcile(&mut self, informer: &mut Informer, out: &mut Outbox) {
+    pub(crate) fn reconcile(&mut self, informer: &mut Informer, out: &mut Outbox) {
         collect_garbage(informer, out);
         sync_deployments(informer, out);
         sync_replica_sets(informer, out);
@@ -64,7 +64,7 @@ impl Controllers {
 
     /// Checks every node, at regular intervals. A node that has failed sends nothing, so no watch
     /// event would ever report it.
-    pub fn monitor_nodes(&self, informer: &mut Informer, out: &mut Outbox) {
+    pub(crate) fn monitor_nodes(&self, informer: &mut Informer, out: &mut Outbox) {
         // A node is alive if it is ready and this controller has recently seen it or its Lease
         // change. Only the controller's own clock is used, because a kubelet's clock may differ.
         let now = out.now();

@@ -69,7 +69,7 @@ impl Election {
         self.call = Some((calls.ask_api(verb, Micros(RENEW_DEADLINE.0 / 2), out), writes));
     }
 
-    pub fn on_reply(
+    pub(crate) fn on_reply(
         &mut self,
         number: u64,
         response: &Response,
@@ -140,7 +140,7 @@ impl Election {
     /// A leader that cannot reach the API server does not see a candidate take over its Lease, so
     /// it has to stop by itself. The deadline is shorter than the lease duration, so it normally
     /// stops first. A leader that is paused can still overlap with its successor.
-    pub fn on_deadline(&mut self, out: &mut Outbox) {
+    pub(crate) fn on_deadline(&mut self, out: &mut Outbox) {
         out.cite(&STOP_UNLESS_RENEWED, facts![deadline = RENEW_DEADLINE]);
         self.leads = false;
     }

@@ -57,7 +57,7 @@ impl Informer {
         }
     }
 
-    pub fn is_watching(&self) -> bool {
+    pub(crate) fn is_watching(&self) -> bool {
         matches!(self.feed, Feed::Watching(_))
     }
 
@@ -102,7 +102,7 @@ impl Informer {
     }
 
     /// Handles the API server's response to a list, a watch or a write.
-    pub fn on_reply(&mut self, number: u64, response: &Response, out: &mut Outbox) {
+    pub(crate) fn on_reply(&mut self, number: u64, response: &Response, out: &mut Outbox) {
         let is_list = self.feed == Feed::Listing(number);
         let is_watch = self.feed == Feed::Watching(number);
         let write = self.writes.iter().position(|(_, write)| *write == Write::InFlight(number));
@@ -177,7 +177,7 @@ impl Informer {
 
     /// Applies a watch event to the cache. Afterward, the component reconciles from the whole cache
     /// and not from the event, so it does not matter which events led to that state.
-    pub fn on_event(&mut self, number: u64, event: &Objects, out: &mut Outbox) {
+    pub(crate) fn on_event(&mut self, number: u64, event: &Objects, out: &mut Outbox) {
         // An event from an earlier watch could take the cache back to an older revision.
         if self.feed != Feed::Watching(number) {
             return;
@@ -205,7 +205,7 @@ impl Informer {
     }
 
     /// The objects of a kind of which that is true.
-    pub fn settled(&self, kind: Kind) -> Objects {
+    pub(crate) fn settled(&self, kind: Kind) -> Objects {
         self.cache.select(&|it| it.id.kind == kind && self.is_settled(&it.id))
     }
 

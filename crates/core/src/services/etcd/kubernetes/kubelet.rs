@@ -27,7 +27,7 @@ pub struct Kubelet {
 }
 
 impl Kubelet {
-    pub fn reconcile(&mut self, informer: &mut Informer, out: &mut Outbox) {
+    pub(crate) fn reconcile(&mut self, informer: &mut Informer, out: &mut Outbox) {
         report_ready(informer, out);
         self.stop_containers(informer, out);
         self.report_pods(informer, out);
@@ -80,7 +80,7 @@ impl Kubelet {
 
     /// Starts a container for each pod that should run here but does not. No component tells the
     /// kubelet to do so: it learns of a binding from its watch.
-    pub fn start_containers(&mut self, informer: &Informer, out: &mut Outbox) {
+    pub(crate) fn start_containers(&mut self, informer: &Informer, out: &mut Outbox) {
         // A kubelet's cache has only the pods that are bound to its node, and `pods` leaves out
         // those that are being deleted.
         for pod in informer.cache.pods(&|pod| !self.runs(pod)) {
@@ -94,7 +94,7 @@ impl Kubelet {
             Some(informer.ask(renewal(&Kind::Lease.named(out.name()), version, out), out));
     }
 
-    pub fn on_reply(
+    pub(crate) fn on_reply(
         &mut self,
         number: u64,
         response: &Response,

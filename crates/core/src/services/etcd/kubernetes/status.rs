@@ -32,7 +32,7 @@ impl ClusterStatus {
     }
 
     /// The total number of replicas that the Deployments ask for.
-    pub fn desired(&self) -> usize {
+    pub(crate) fn desired(&self) -> usize {
         self.objects.of(Kind::Deployment).iter().map(|it| it.replicas as usize).sum()
     }
 
@@ -51,7 +51,7 @@ impl ClusterStatus {
     }
 
     /// True if exactly the desired pods are running, etcd records that, and all nodes are ready.
-    pub fn is_converged(&self) -> bool {
+    pub(crate) fn is_converged(&self) -> bool {
         let is_right = |it: &Rc<Object>| match it.id.kind {
             Kind::Deployment => {
                 self.objects.pods(&|pod| pod.owner == it.id.name).len() as u64 == it.replicas
@@ -66,7 +66,7 @@ impl ClusterStatus {
     }
 
     /// The tables that conditions can read, keyed by Deployment (including deleted ones) or by node.
-    pub fn globals(&self, deleted: &Objects) -> Vec<(&'static str, Value)> {
+    pub(crate) fn globals(&self, deleted: &Objects) -> Vec<(&'static str, Value)> {
         let by_name = |kind, value: &dyn Fn(&Object) -> Value| {
             table(&mut self.objects.of(kind).iter().map(|it| (it.id.name.to_string(), value(it))))
         };

@@ -47,7 +47,7 @@ impl WatchCache {
     }
 
     /// Handles a watch event from etcd, which has the objects that one revision has changed.
-    pub fn on_event(&mut self, changed: Objects, out: &mut Outbox) {
+    pub(crate) fn on_event(&mut self, changed: Objects, out: &mut Outbox) {
         let event = self.event_for(changed);
         self.objects.update(&event);
 

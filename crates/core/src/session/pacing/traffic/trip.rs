@@ -107,7 +107,7 @@ impl Trip {
     }
 
     /// True if it is shown as lost.
-    pub fn is_struck(&self) -> bool {
+    pub(crate) fn is_struck(&self) -> bool {
         matches!(self.fate, Fate::Lost { at, .. } if self.progress >= at)
     }
 

@@ -19,7 +19,7 @@ pub struct Entry<'a> {
 
 impl Entry<'_> {
     /// True for the scenario reference. The site already has it as a page whose examples can be run.
-    pub fn is_reference(&self) -> bool {
+    pub(crate) fn is_reference(&self) -> bool {
         self.file == "scenarios.md"
     }
 

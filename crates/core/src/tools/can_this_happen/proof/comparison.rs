@@ -67,7 +67,7 @@ impl<'a> ComparisonReader<'a> {
     }
 
     /// True if a test inside `count` reads a variable that only other nodes have.
-    pub fn lacks_variable(&self, test: &Test, node: NodeId) -> bool {
+    pub(crate) fn lacks_variable(&self, test: &Test, node: NodeId) -> bool {
         let Expr::Path(Path { head, .. }) = &test.left else { return false };
         self.variables.contains(&head.name)
             && !has_variable(self.session.facts(), node.index(), &head.name)

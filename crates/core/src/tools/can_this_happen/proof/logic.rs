@@ -31,7 +31,7 @@ impl<'a> Prover<'a> {
         Prover { session, theorems, state, reader: ComparisonReader::new(session) }
     }
 
-    pub fn refute(&self, condition: &Condition) -> Refutation {
+    pub(crate) fn refute(&self, condition: &Condition) -> Refutation {
         self.refute_all((condition, true), None, &Goal::default())
     }
 

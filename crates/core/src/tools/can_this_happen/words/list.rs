@@ -48,7 +48,7 @@ impl Offer {
 
 impl List {
     /// The common questions, followed by the one that was asked last.
-    pub fn unfiltered(last: Option<&Question>, topics: &Topics) -> List {
+    pub(crate) fn unfiltered(last: Option<&Question>, topics: &Topics) -> List {
         let mut first = Question::common(topics);
         first.extend(last.filter(|it| !first.contains(it)).cloned());
 
@@ -61,7 +61,7 @@ impl List {
     }
 
     /// The questions that have all of the typed words, or else the most similar ones.
-    pub fn filtered(text: &str, topics: &Topics) -> List {
+    pub(crate) fn filtered(text: &str, topics: &Topics) -> List {
         let doubt = match read(text, topics) {
             Reading::Exact(question) => return List::of("", vec![Offer::plain(&question, topics)]),
             Reading::Unclear(doubt) => doubt,

@@ -36,11 +36,11 @@ impl Clients {
         }
     }
 
-    pub fn have_commands(&self) -> bool {
+    pub(crate) fn have_commands(&self) -> bool {
         self.left > 0
     }
 
-    pub fn have_sent_all(&self) -> bool {
+    pub(crate) fn have_sent_all(&self) -> bool {
         self.sends_requests && self.left == 0
     }
 

@@ -67,7 +67,7 @@ impl Disks {
     }
 
     /// The largest factor by which these logs may be stretched.
-    pub fn stretch_max(&self) -> usize {
+    pub(crate) fn stretch_max(&self) -> usize {
         let longest = self.0.iter().map(|disk| disk.terms.len()).max();
         longest.and_then(|length| STRETCHED_MAX.checked_div(length)).unwrap_or(1)
     }

@@ -53,7 +53,7 @@ impl Odds {
     }
 
     /// One leader follows another, and few of them finish what they begin.
-    pub fn succession(random: &mut Random) -> Odds {
+    pub(crate) fn succession(random: &mut Random) -> Odds {
         Odds {
             save_reply: random.pick(&[0, 60]),
             depose_on_append: random.pick(&[35, 60, 95]),

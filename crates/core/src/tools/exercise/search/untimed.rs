@@ -92,7 +92,7 @@ impl Untimed {
     }
 
     /// True once the clients have sent all their commands.
-    pub fn is_out_of_commands(&self) -> bool {
+    pub(crate) fn is_out_of_commands(&self) -> bool {
         self.clients.have_sent_all()
     }
 

@@ -84,7 +84,7 @@ pub struct Style {
 
 impl Style {
     /// A run without faults, in which a timer fires only if no node takes a request.
-    pub fn normal(world: &World) -> Style {
+    pub(crate) fn normal(world: &World) -> Style {
         const PREFERRED: u32 = 10_000;
         let work = [Move::Restart, Move::Write, Move::Heartbeat].map(|it| (it, PREFERRED));
 
@@ -134,7 +134,7 @@ impl Style {
     }
 
     /// A run in which one majority after another works alone, as in most counterexamples of the papers.
-    pub fn regrouped(world: &World, runs: usize, random: &mut Random) -> Style {
+    pub(crate) fn regrouped(world: &World, runs: usize, random: &mut Random) -> Style {
         let optional = [Move::Write, Move::Reboot, Move::Heartbeat, Move::Read];
         let optional = optional.map(|it| (it, random.pick(&[0, 8])));
 

@@ -61,7 +61,7 @@ impl Bounds {
 
     /// The bounds in which any node has time to learn the current term and win the next election, with `more` steps to
     /// spare.
-    pub fn of_election(world: &World, more: u8) -> Bounds {
+    pub(crate) fn of_election(world: &World, more: u8) -> Bounds {
         let (quorum, round) = (quorum(world), 2 * (quorum(world) - 1));
         let is_on = |name| {
             world
@@ -78,7 +78,7 @@ impl Bounds {
     }
 
     /// The bounds in which one leader has time to be elected and repair a log, and a second one to be elected after it.
-    pub fn of_two_elections(world: &World) -> Bounds {
+    pub(crate) fn of_two_elections(world: &World) -> Bounds {
         let one = Bounds::of_election(world, 0);
         Bounds::of([2 * one.steps - 4, 2 * one.timeouts - 1, 0, 0, 0, 0])
     }

@@ -79,7 +79,7 @@ pub struct Needs<'a> {
 
 impl Needs<'_> {
     /// What it takes for a whole condition to become true.
-    pub fn of_goal(&self, condition: &Condition) -> Need {
+    pub(crate) fn of_goal(&self, condition: &Condition) -> Need {
         self.of_choice(condition).unwrap_or_else(|| self.of(condition, true))
     }
 
