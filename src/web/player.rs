@@ -2,6 +2,10 @@
 //!
 //! A page implements [`Playable`], and [`player`] draws it. The player owns the address bar, the sheets, the playback
 //! controls, the keys, the animation frames, the downloads of chunks, presenter mode and embedding.
+//!
+//! A page can be built around another one, and inherits the methods that it does not implement. The lab's page, a lesson, an
+//! exercise and the start page's cluster each own a `LiveLab`, and a Multi-Raft lesson owns the Multi-Raft page. A page changes its
+//! lab directly, and the lab never calls back. Work that finishes later returns through a `Handle`.
 
 pub(crate) mod address;
 mod address_bar;

@@ -1,6 +1,8 @@
 //! Presenter mode: slides that can be read from the back of a room, and a window of speaker notes.
 //!
 //! This module knows no page. The player's presenter fills its slides, and loads it when the reader first presents.
+//!
+//! The speaker notes are drawn into an empty window, so they also work from a file and without a network.
 
 mod font_size;
 pub(crate) mod rounds;

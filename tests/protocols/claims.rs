@@ -2,6 +2,14 @@
 //! carries that claim as data, and an oracle checks it against the world.
 //!
 //! `cargo xtask sweep claims::raft --budget 100` plays more random runs of one protocol.
+//!
+//! The verbs are sent, stored, voted, prepared, chosen, committed, final, elected and lost, and a claim looks like
+//! `claims [is committed(me, index)]`. A text that uses one of them without its claim fails. What is called committed, chosen or
+//! final is checked again at later steps. No text may promise safety once a rule was off, the quorums were unsafe, too many nodes
+//! lied or a disk lost data.
+//!
+//! The simulator's own sentences have no facts, and are checked against the event. While a message waits for an fsync, the
+//! simulator leaves out a sentence that claims its send, and names the message in the step in which it leaves.
 
 mod checker;
 mod etcd;

@@ -1,4 +1,4 @@
-//! Says why something has happened, or why it has not.
+//! Explains a run: `why` something has happened, why the cluster has come to a `stall`, and what a reader's `what_if` has changed.
 
 pub mod explanation;
 pub mod sources;

@@ -2,11 +2,14 @@
 //!
 //! An author writes Markdown with a few fenced blocks. The native program parses it ([`compile`]), checks it by playing it
 //! ([`check`]), and serializes it for the page ([`Lesson::to_bytes`]), so the browser parses neither Markdown nor TOML. A
-//! [`player::Player`] plays the lesson on a session. The page draws what the player shows, and the checker acts as a reader
+//! [`player::LessonPlayer`] plays the lesson on a session. The page draws what the player shows, and the checker acts as a reader
 //! who follows the author's script. A lesson can only do what a scenario can do, so it cannot fake a state.
 //!
 //! The prose describes the cluster next to it. Braces hold an expression in the condition language, which is evaluated when
 //! the paragraph is shown ([`prose`]).
+//!
+//! Released lessons come in four dialects, but only the compiler and `style.rs` may tell them apart. All other code reads the fields
+//! of a [`Style`]. `reading` has the reader's place, and `player/challenge.rs` follows each move of a challenge with its turn.
 
 #[cfg(not(target_arch = "wasm32"))]
 pub mod check;

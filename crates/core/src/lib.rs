@@ -1,7 +1,9 @@
-//! Everything in Quorarium between the simulator and its front ends: the scenario language, sessions, pictures and lessons.
+//! The scenario language, sessions, explanations, pictures and lessons of Quorarium.
 //!
-//! Use it through the crate `quorarium`, which re-exports every module. An item that is `#[doc(hidden)]` is public only because
-//! the web app or the command line needs it, and may change in any release.
+//! A statement of the [`scenario`] language acts on a [`session`]. The session describes each step as a [`scene`], which
+//! [`explain`] puts into words and [`picture`] draws. A [`story`] adds captions to a run, and a [`lesson`] adds questions and goals.
+//!
+//! This crate is internal, and may change in any release. The crate `quorarium` has the API.
 #![forbid(unsafe_code)]
 
 pub mod assets;

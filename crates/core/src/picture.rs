@@ -3,6 +3,21 @@
 //! This module does not use the browser. Shapes are plain, comparable data, so the page can skip those that have not
 //! changed since the last picture. Lengths are integers in tenths of a pixel, so a scene gives the same picture on every
 //! machine.
+//!
+//! `layouts` has one module for each kind of picture: `plain` for lessons and figures, `ring` and others for the labs. They are made
+//! of `parts`, and `marks` point at something in them. `charts` are the plots, `stills` are pictures without a page, and `markup`
+//! writes SVG and CSS.
+//!
+//! When you draw something:
+//!
+//! - Lay out a cluster in tenths of a pixel. Charts and the text of stills use whole pixels.
+//! - Measure, fit and wrap text with `Font`, whose size and weight must agree with the style sheet.
+//! - Place labels, marks and tokens with `FreeSpace`, so that they cover nothing.
+//! - If a node remembers something only for the picture, keep that in an `Unhashed` value, on which no step may depend.
+//! - An exported picture has no page around it, so add a new `*-pictures.css` to `markup/stylesheet.rs` as well as to `index.html`.
+//!   Only a picture that a single chunk draws keeps its sheet in that chunk.
+//!
+//! `tests/content/pictures/` sweeps the pictures of the built-in scenarios and lessons.
 
 pub mod charts;
 pub mod layouts;

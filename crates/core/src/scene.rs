@@ -1,4 +1,7 @@
 //! The scene after one step, without any protocol's types: everything that a picture or a table needs.
+//!
+//! A scene includes what no node knows: the sides of a partition, which entries the cluster has committed, and consequences such as
+//! a stale read. The world records these outcomes, so they are the same after a seek.
 
 mod activity;
 pub(crate) mod configurations;

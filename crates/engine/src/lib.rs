@@ -1,8 +1,9 @@
 //! The engine of Quorarium: protocols as pure steps, and the simulation that runs them.
 //!
 //! The engine does not depend on scenarios, pages or pictures. The compiler enforces that, because they are in another
-//! package. The engine is optimized for speed, whereas the page is optimized for size. The `quorarium` package documents
-//! the overall architecture.
+//! package. The engine is optimized for speed, whereas the page is optimized for size.
+//!
+//! This crate is internal, and may change in any release. The crate `quorarium` has the API.
 #![forbid(unsafe_code)]
 
 pub mod model_checker;

@@ -2,7 +2,7 @@
 //!
 //! The keys are divided into **ranges**. Each range is a Raft group, and each of its **replicas** is the same
 //! [`Raft`](crate::protocols::raft::Raft) server that the lab runs, checked by the same invariants. Replicas live on
-//! **stores**, which crash and are partitioned as a whole, and the **placer** decides which stores they should be on. A
+//! **stores**, which crash and are partitioned as a whole, and the **allocator** decides which stores they should be on. A
 //! range records its inputs, so that a lab can replay it alone. An idle range quiesces (the code says that it sleeps),
 //! and then has no events.
 //!
@@ -12,7 +12,7 @@
 //! | `store` | faults, and the disk that all replicas of a store share |
 //! | `keepalive` | quiescence, and the liveness pings between stores |
 //! | [`descriptor`], `apply` | spans and epochs, and what splits and merges do to them |
-//! | `placer`, [`operator`] | deciding what to change, and the orders that change it |
+//! | `allocator`, `operator` | deciding what to change, and the orders that change it |
 //! | `client` | requests by key, with caches that may be stale |
 //! | [`history`], [`record`] | what is kept to go back in time, and to open a range |
 //!
@@ -25,6 +25,9 @@
 //!   (splits), `store/util.rs` (epochs), `coprocessor/config.rs` (sizes) and `store/worker/split_config.rs` (load).
 //! - [PD](https://github.com/tikv/pd) at a186e0c, in `pkg/schedule/`: `config/config.go`, `schedulers/` (balance),
 //!   `operator/builder.go` (moves), `checker/merge_checker.go` and `placement/fit.go` (zones).
+//!
+//! It has its own scheduler and history, because 30,000 replicas are too many to checkpoint. Rule ids call it `fleet`, and scenarios
+//! call the allocator `placer`.
 
 pub mod about;
 mod allocator;

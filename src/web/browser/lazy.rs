@@ -11,6 +11,9 @@
 //! it, directly or by way of another chunk. Loading `NAME_after_scenarios` loads `scenarios` first, and its file is called just
 //! `NAME`. There are two exceptions. The console opens at once, and the lab holds its commands back until the parser is there.
 //! Write a node has the parser in its own file.
+//!
+//! Join an existing file rather than add one, as long as the budgets in `docs/performance.md` allow it. A failed download can always be
+//! retried.
 
 use super::{StyleSheet, files};
 use quorarium_core::assets::live::style_sheets;

@@ -1,5 +1,8 @@
 //! Runs long jobs in a web worker, which is this same program without a document. If no worker can start, for example on a
 //! page opened from disk, the job runs on the main thread and yields regularly.
+//!
+//! After 15 seconds without a report or a download, a visible page offers Retry, but the worker keeps running, because it may only be
+//! slow. Once a learner's code is running, 5 seconds of silence end the worker.
 
 mod watchdog;
 

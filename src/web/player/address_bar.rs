@@ -1,4 +1,7 @@
 //! Keeps the address in step with what a page shows.
+//!
+//! The address holds a page's `snapshot`. It follows an action after half a second, because Safari allows only 100 changes in 30
+//! seconds. If the reader leaves before that, or during playback, the address goes into the storage, and the router applies it on return.
 
 use super::address::{self, Addressed, Code, Keep, Snapshot, at_first_stop};
 use super::component::{Message, Player};

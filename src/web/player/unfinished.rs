@@ -1,4 +1,7 @@
 //! Saves the work that a page's address does not hold, and hands it back when the reader returns.
+//!
+//! It is stored under an id in `history.state`, because the browser has already left the history entry by the time that the page
+//! hears of it. A lesson also has a `Keeper`, which stores the work with its part, for Resume and for the course's Continue.
 
 use super::component::{Message, Player};
 use super::page::{Keeper, Mode};

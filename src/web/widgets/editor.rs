@@ -1,5 +1,7 @@
 //! The editor for a scenario, a comparison or an experiment. It checks the text while the reader types, runs only a text without
 //! errors, and saves every text in the browser. [`CodeEditor`] edits a node's JavaScript in the same kind of field.
+//!
+//! Both editors are CodeMirror 6. The scenario editor has no grammar of its own, and asks the core's `editor_help` instead.
 
 mod annotations;
 mod code_mirror;

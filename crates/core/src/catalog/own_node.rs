@@ -3,6 +3,15 @@
 //!
 //! Every input becomes a question in JSON, which [`NodeCode`] answers with the node's next state and its effects. The state is
 //! kept here as text, so checkpoints, branches and the shrinker copy a learner's node as they copy one of ours.
+//!
+//! QuickJS, another process and a recording each answer such questions. Answers are remembered, because replays and the shrinker
+//! repeat most questions. The harness keeps the start of a long log parsed and frozen between steps.
+//!
+//! QuickJS cannot interrupt a built-in function. The page therefore rewrites its wasm file to check the clock
+//! (`bundles/quickjs/metering.js`), and `quorarium grade` tests each submission in its own process.
+//!
+//! Raft's invariants read a small view of a server, `ServerView`, and so check a learner's Raft too. The lab reaches this module only
+//! through `catalog/custom.rs`, so a lab without code does not download it.
 
 pub(crate) mod about;
 mod answer;

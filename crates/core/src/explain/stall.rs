@@ -2,6 +2,19 @@
 //!
 //! The past comes from a replay, which follows the messages of one round. The future comes from
 //! trials on copies of the world, so a remedy is offered only if it has worked there.
+//!
+//! - The **roll call** replays the round, and gives each voter its fate.
+//! - A **trial** runs a copy of the world ahead. A wait is a **stall** if it outlasts ten simulated seconds, a service's longer timer
+//!   and 400 steps, or 500 fresh attempts. After 40,000 steps, the trial gives no verdict.
+//! - The **cause** of a stall is what the failed attempts show, such as lost messages or a pattern of retries, and then any fault
+//!   that a remedy undoes.
+//! - A **remedy** fails if any one action is removed, but a shorter one may exist. Settings and rules are restored only as a last
+//!   resort, and a remedy under which the wait succeeds comes before one that merely ends it.
+//! - **Churn** is a wait for a stable leader. The protocol's timers declare which of them watches the leader and which options set
+//!   it, so that the cause can name the two numbers.
+//! - While attempts keep failing, stalled or not, `failures` gives a lab one headline for all of them.
+//!
+//! `tests/protocols/waits/` checks these answers.
 
 pub(crate) mod answer;
 pub(crate) mod cause;

@@ -2,6 +2,17 @@
 //!
 //! The answer depends only on the recorded run and a [`Span`] of it. It is therefore the same for a reader and a presenter,
 //! and after a reload.
+//!
+//! The cluster has settled once no role, log, result or `Outcome` changes for as long as it takes to call a wait a stall. Services
+//! and transactions declare their outcomes. For example:
+//!
+//! ```text
+//! before    A leads term 1
+//! action    crash A                   the span begins
+//!           C times out, and wins     a deciding step, which the replay does not skip
+//! settled   C leads term 2            the span ends
+//! answer    "C is the new leader."    from a comparison of the two states
+//! ```
 
 mod change;
 mod clients;

@@ -1,6 +1,21 @@
 //! Divides a part into stops and passages.
 //!
 //! A stop is one event of the run. Each click adds one passage to its text, and only the next movement replaces that text.
+//!
+//! For example:
+//!
+//! ```text
+//! block       stop   passage
+//! scenario    1               the set-up
+//! headline    1      1
+//! paragraph   1      1
+//! question    1      2        a click adds the question
+//! scenario    2      3        a click plays the movement
+//! headline    2      3        and replaces the text
+//! ```
+//!
+//! Passages are computed on loading, so no format has them. `?stop=` keeps the numbering of `Part::numbered_stops`, because links
+//! have it.
 
 use super::prose::Prose;
 use super::{Block, Lesson, Part, overview};

@@ -1,5 +1,8 @@
 //! The chunk `scenarios`, which holds what a new lab does not need: the parser, conditions and the
 //! checks of `given` lines.
+//!
+//! The main program reaches them through `Deferred` values. A lab's first buttons work without this chunk
+//! (`web/lab/state/first_clicks.rs`), and any other statement waits for it.
 
 use crate::scenario::evaluate;
 use crate::session::typed_line;

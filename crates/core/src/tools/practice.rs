@@ -2,6 +2,13 @@
 //!
 //! A [`Family`] turns a seed into a [`problem::Problem`]. A generator only invents the state that the question shows. It
 //! gets each answer by running the real nodes or a checker, and the scenario that it ran becomes the answer's "Show me".
+//!
+//! To add a topic, write a generator like `raft/election.rs`, add its `Family` to the group's list, and add an `Examiner` to
+//! `tests/session/practice/`. To keep the answers balanced, pick the answer first, and redraw until the state fits. Links name a
+//! problem by its topic and seed, so you can reword a released topic, but a change to its states or answers needs a new ID. A
+//! new topic changes its group's worksheets, so after a release it needs a new group. To keep the page from picking some of a
+//! topic's problems, give its `Family` an `is_advanced`. End each "Show me" at the step that its explanation describes, and name
+//! that stop's subject with `Play::about`.
 
 pub mod drawing;
 mod general;

@@ -2,6 +2,13 @@
 //!
 //! A protocol describes each in one record. The headline, the caption, the tally, the highlight, the
 //! timeline and the pacing all read that record, so they cannot disagree.
+//!
+//! The world asks for the record after each step that is not routine. The protocol builds it from the facts that the step cited,
+//! because a node often forgets its count once it has a quorum. A step keeps such facts only if its rule is among the `KEY_RULES`,
+//! or while it is being explained. Moments are not part of a fingerprint, and random runs and searches do not record them.
+//!
+//! `sim/world/key_moments.rs` decides how long a moment holds the headline. Between moments, the first true row of the protocol's
+//! `headlines.rs` is shown.
 
 use super::assertion::Assertion;
 use super::cluster::{Cluster, NodeId, NodeSet};

@@ -3,6 +3,9 @@
 //! A Byzantine node runs the same code as an honest one, and its messages are changed in flight. That is enough to equivocate,
 //! because each receiver gets its own copy. The approach is from Winter and others, "Randomized Testing of Byzantine Fault
 //! Tolerant Algorithms" (OOPSLA 2023).
+//!
+//! No node knows who lies. PBFT's ghost records the signatures that each replica has received, and rejects a change that needs any
+//! other.
 
 use super::Protocol;
 use super::cluster::{Cluster, NodeId};

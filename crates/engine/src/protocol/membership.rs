@@ -1,4 +1,7 @@
 //! Members that change: the configuration of a cluster, and what an operator can ask of its leader.
+//!
+//! Headlines, tallies, labels and Why? all get a node's configuration from `Protocol::membership`, and `Count::among` counts in it.
+//! An observer's count, such as `about up`, uses the leader's configuration, or else that of the candidate that is closest to a quorum.
 
 use super::cluster::{Cluster, NodeId, NodeSet};
 use super::quorum_sizes::{QuorumKind, QuorumSizes};

@@ -1,4 +1,7 @@
 //! What a cluster is waiting for. A protocol declares it, so that Why? can explain what has not happened.
+//!
+//! A **round** is a count that has not reached its quorum. The protocol gives its voters, recognizes its messages, and names the
+//! rule in its way, if there is one. A **task** is other unfinished work, such as choosing a value or starting pods.
 
 use super::Message;
 use super::cluster::{ClientId, NodeId, NodeSet};

@@ -1,4 +1,16 @@
 //! The world as a single value that holds all state, so it can be cloned, compared and stored.
+//!
+//! The life of one event:
+//!
+//! 1. `World::advance` takes the event that is due next, and passes it to a node.
+//! 2. The node writes its effects to an outbox: messages, timers, disk writes, entries to apply, replies and citations.
+//! 3. The world applies the effects. A message that makes a promise is sent only once the disk write is complete.
+//! 4. The invariants are checked. They are outside the nodes, and can read every node and the ghost variables. They examine only
+//!    what the event changed, so their cost does not depend on the length of the log.
+//! 5. The history keeps a few bytes for the timeline. A step's explanation is produced by replay, and only when someone reads it.
+//!
+//! Checkpoints, disk writes and ghosts all copy state. Anything that grows with a run is therefore stored in a `SharedVec` or a
+//! `SharedMap`, whose copies share their memory. The protocol is an `AnyProtocol`, so the simulator is compiled only once.
 
 mod actions;
 mod after_event;

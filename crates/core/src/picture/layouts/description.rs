@@ -2,6 +2,15 @@
 //!
 //! A scenario converts to a description here, and a lesson in `lesson/player/description.rs`. The page, stills, handouts,
 //! static pages and early pictures all pass it to [`Description::assemble`].
+//!
+//! A description says what to draw, and never who is asking. For example, the line `picture plain with terms` and a lesson's
+//! `show = ["terms"]` both add the same part to it. Comparisons, counterexamples, the start page and link previews have no such
+//! choices, and call `stage::of` directly.
+//!
+//! The plain picture is laid out for what is `Reserved`: the parts, clients, commands and servers of all stops. A story has those in
+//! its history, and a lesson's player finds them by playing the part once on a run of its own. Display names work like a language:
+//! within `Session::use_display_names`, they fill a template's placeholders. A lesson's names for values replace words in finished
+//! sentences.
 
 use super::plain;
 use super::stage::{self, Painter};

@@ -3,6 +3,10 @@
 //! The scene's settings say which parts it has. `plan` gives everything its place,
 //! in a `ring`, in `columns` or in `rows`. The other modules draw at those places. `subjects` draws what the story is about instead
 //! of the logs.
+//!
+//! To add a part, give it a variant of `PicturePart` and a word in `NAMED`, and add it to `Parts::BASIC` or `PLAIN` if it is on by
+//! default. Draw it wherever `scene.shows` it, and add a row to the table in `docs/pictures.md`. If it needs something from the run
+//! that a scene does not have, collect that in `scene/plain_contents.rs`.
 
 mod card;
 pub(in crate::picture) mod clients;

@@ -3,6 +3,9 @@
 //!
 //! Traffic only decides when the next step is taken, and never which step that is, so pacing cannot change a run. Real
 //! times are in microseconds.
+//!
+//! It looks ahead in a copy of the world, except at 16×. Only during playback does `picture/parts/message/placing.rs` get the previous
+//! frame, so that a token glides around obstacles. In a lesson's plain picture, tokens follow the simulated clock instead.
 
 mod haste;
 mod holds;

@@ -1,6 +1,9 @@
 //! The parts that draw what a story is about, in place of the logs: a lock, a tree of data, pods, members or a load.
 //!
 //! Their code is a download of its own, so the rest of the picture reaches it only through a [`SubjectPainter`].
+//!
+//! Each places the nodes, and draws everything but the servers and the messages. ZooKeeper and etcd declare their data for it in
+//! `services/copies.rs`.
 
 mod bands;
 mod chips;
