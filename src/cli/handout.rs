@@ -39,9 +39,10 @@ pub fn document(arguments: &Arguments, limits: Limits) -> Result<String, Failure
         )
     })?;
 
-    let mut options = Options::default();
-    options.is_slides = arguments.slides;
-    options.has_notes = arguments.notes;
-    options.has_answers = arguments.answers;
+    let options = Options {
+        is_slides: arguments.slides,
+        has_notes: arguments.notes,
+        has_answers: arguments.answers,
+    };
     Ok(handout.document(options, &fonts::style_sheet()))
 }

@@ -78,11 +78,13 @@ pub fn render(arguments: &Arguments, input: &Input, limits: Limits) -> Result<()
     }
 
     let options = &arguments.story;
-    let mut look = Look::default();
-    look.has_caption = !options.no_caption;
-    look.is_slide = options.slide;
-    look.width = arguments.width;
-    look.theme = arguments.theme.into();
+    let look = Look {
+        has_caption: !options.no_caption,
+        is_slide: options.slide,
+        width: arguments.width,
+        theme: arguments.theme.into(),
+        ..Look::default()
+    };
 
     let session = session(arguments, input, limits)?;
     if options.stop.is_none() && !is_animated(arguments) {

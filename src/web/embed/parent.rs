@@ -34,7 +34,8 @@ pub enum Event<'a> {
     /// A story has set out for another of its cues.
     Cue { cue: usize, cues: usize },
     /// A notable event.
-    Event { kind: &'a str, step: u64, says: &'a str },
+    #[serde(rename = "event")]
+    Notable { kind: &'a str, step: u64, says: &'a str },
     /// The embed did not use this key, and has returned the focus to the parent.
     Key { key: &'a str },
     /// The reader completed a part of a lesson. Parts are numbered from 1.

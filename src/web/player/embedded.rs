@@ -269,7 +269,7 @@ fn post_steps(report: &Report, caption: &Caption, session: Option<&Session>, bef
     for step in before.max(step.saturating_sub(SCANNED_MAX)) + 1..=step {
         if let Some(kind) = session.record(step).as_ref().and_then(kind) {
             let line = lines.iter().find(|line| line.event.step == step);
-            post(&Event::Event { kind, step, says: line.map_or("", |line| &line.says) });
+            post(&Event::Notable { kind, step, says: line.map_or("", |line| &line.says) });
         }
     }
 }

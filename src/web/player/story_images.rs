@@ -76,8 +76,7 @@ impl Component for StoryImages {
     type Properties = Story;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let mut look = Look::default();
-        look.is_slide = true;
+        let look = Look { is_slide: true, ..Look::default() };
         let images = ctx.props().images(look);
         let index = images
             .as_ref()

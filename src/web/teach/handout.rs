@@ -47,10 +47,11 @@ struct Preview {
 impl Preview {
     fn open(remote: &Remote, mut story: Query) -> Preview {
         let mut is_on = |name| story.take_value(name, |it| Some(it == "1")).unwrap_or_default();
-        let mut options = Options::default();
-        options.is_slides = is_on("slides");
-        options.has_notes = is_on("notes");
-        options.has_answers = is_on("answers");
+        let options = Options {
+            is_slides: is_on("slides"),
+            has_notes: is_on("notes"),
+            has_answers: is_on("answers"),
+        };
 
         let protocol = story.take_value("lab", |it| Some(it.to_string())).unwrap_or_default();
         let loading = load(protocol.clone(), story.to_string());

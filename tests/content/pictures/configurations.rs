@@ -86,9 +86,7 @@ fn spelled(session: &Session, width: u32, class: &str) -> Vec<String> {
 
 #[test]
 fn the_manual_shows_the_part() {
-    let mut look = Look::default();
-    look.width = Some(still::COLUMN);
-    look.theme = Theme::Auto;
+    let look = Look { width: Some(still::COLUMN), theme: Theme::Auto, ..Look::default() };
     let mut images = Images::of_story(open(&manual()), "main", look).unwrap();
     generated::check("docs/figure-configurations.svg", &images.svg(0));
 }

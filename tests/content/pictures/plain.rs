@@ -35,9 +35,7 @@ pub fn words(session: &Session, width: u32, owner: &str) -> Vec<String> {
 #[test]
 fn the_manual_shows_the_last_stop_of_its_figures() {
     for (name, text) in ["zone", "sites", "paxos"].iter().zip(manual_figures()) {
-        let mut look = Look::default();
-        look.width = Some(still::COLUMN);
-        look.theme = Theme::Auto;
+        let look = Look { width: Some(still::COLUMN), theme: Theme::Auto, ..Look::default() };
 
         let mut images = Images::of_story(open(&text), "main", look).unwrap();
         let last = images.select("all").unwrap().end - 1;

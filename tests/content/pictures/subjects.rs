@@ -65,9 +65,7 @@ pub fn alternative(session: &Session) -> String {
 #[test]
 fn the_manual_shows_each_part() {
     for (name, text) in ["locks", "tree", "machines"].iter().zip(manual()) {
-        let mut look = Look::default();
-        look.width = Some(still::COLUMN);
-        look.theme = Theme::Auto;
+        let look = Look { width: Some(still::COLUMN), theme: Theme::Auto, ..Look::default() };
         let mut images = Images::of_story(open(&text), "main", look).unwrap();
         let last = images.select("all").unwrap().end - 1;
         generated::check(&format!("docs/figure-{name}.svg"), &images.svg(last));

@@ -6,11 +6,13 @@ mod main_action;
 mod requests;
 mod transaction;
 
-#[cfg(target_arch = "wasm32")]
+#[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use extra::manual_step;
 pub use requests::choices as requests;
 #[cfg(target_arch = "wasm32")]
-pub(crate) use requests::{free_client, next_proposal};
+pub(crate) use requests::free_client;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) use requests::next_proposal;
 
 use super::LabState;
 use crate::web::icons;
