@@ -81,7 +81,7 @@ const UPWARD: &[(&str, &str)] = &[
 /// Code that exists once, each with the only file that may contain it.
 const SINGLE_COPIES: &[(&str, &str)] = &[
     ("<header class=\"top\"", "web/player/header.rs"),
-    ("icon::PAUSE } else { icon::PLAY", "web/widgets/transport.rs"),
+    ("icons::PAUSE } else { icons::PLAY", "web/widgets/transport.rs"),
     ("class=\"transport\"", "web/widgets/transport.rs"),
     ("split('&')", "site/link/query.rs"),
 ];

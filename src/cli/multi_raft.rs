@@ -1,4 +1,4 @@
-//! Fleets on the command line: what `run` does with one, and `quorarium range`.
+//! Multi-Raft on the command line: what `run` does with such a cluster, and `quorarium range`.
 
 use super::Failure;
 use super::input::{Input, Limits};

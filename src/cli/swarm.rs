@@ -106,7 +106,7 @@ pub fn run(arguments: &Arguments) -> Result<u8, super::Failure> {
     Ok(u8::from(tally.first.is_some()))
 }
 
-/// The same for fleets. A statement and what follows from it count as ten events.
+/// The same for Multi-Raft. A statement and what follows from it count as ten events.
 fn run_multi_rafts(arguments: &Arguments) -> Result<u8, super::Failure> {
     if arguments.liars.or(arguments.nodes).is_some() {
         return Err(super::Failure::invalid("--liars and --nodes do not apply to Multi-Raft"));

@@ -9,7 +9,7 @@ const DRAWN_BY_ONE_CHUNK: [(&str, &str); 6] = [
     ("compare-pictures.css", "web/compare.rs"),
     ("experiment-pictures.css", "web/experiments.rs"),
     ("find-pictures.css", "web/find.rs"),
-    ("fleet-pictures.css", "web/fleet.rs"),
+    ("fleet-pictures.css", "web/multi_raft.rs"),
     ("practice-pictures.css", "web/practice/page.rs"),
     ("subject-pictures.css", "web/browser/lazy.rs"),
 ];

@@ -58,7 +58,7 @@ const SECTIONS: [(&str, &[&str]); 15] = [
         "services-page",
         &["services", "picture/layouts/recipes", "web/lab/state/console", "web/lab/view/console"],
     ),
-    ("simulation", &["crates/engine"]),
+    ("simulation", &["crates/engine", "catalog/own_node/conventions"]),
     ("interface", &[""]),
 ];
 

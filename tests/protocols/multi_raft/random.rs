@@ -115,7 +115,7 @@ fn a_range_with_too_many_replicas_for_a_lab_is_not_opened() {
     assert!(compare(&run, 0..ranges).len() < ranges);
 }
 
-/// In a small fleet much more happens to each range.
+/// In a small cluster much more happens to each range.
 #[test]
 #[ignore = "a sweep: cargo xtask sweep"]
 fn so_do_ranges_that_have_split_moved_and_merged() {

@@ -188,5 +188,5 @@ fn a_series_name_is_not_a_spreadsheet_formula() {
         quorarium(&["measure", &format!("{CASES}/scenarios/series-formula.scenario")]);
     let names: Vec<&str> =
         csv.lines().skip(1).step_by(2).map(|row| row.split(',').next().unwrap()).collect();
-    assert_eq!(names, ["\"'=1+1\"", "\"'+1 follower\"", "\"'-50% disk\""]);
+    assert_eq!(names, ["'=1+1", "'+1 follower", "'-50% disk"]);
 }
