@@ -9,8 +9,9 @@
 //! the paragraph is shown ([`prose`]).
 //!
 //! Released lessons come in four dialects, but only the compiler and `style.rs` may tell them apart. All other code reads the fields
-//! of a [`Style`]. `reading` has the reader's place, and `player/challenge.rs` follows each move of a challenge with its turn.
+//! of a [`Style`]. `reading` has the reader's place, and `challenge` follows each move of a challenge with its turn.
 
+mod challenge;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod check;
 #[cfg(not(target_arch = "wasm32"))]

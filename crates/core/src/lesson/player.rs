@@ -4,16 +4,15 @@
 //! author's script produces, whatever the reader did in the previous part, so that the prose stays true. Within a part the
 //! reader may do anything. Goals come last in a part, and nothing depends on them.
 
-mod challenge;
 mod description;
 mod detours;
 mod latency;
 mod migration;
 mod named;
 mod place;
-mod resuming;
+pub(super) mod resuming;
 mod rewind;
-mod script;
+pub(super) mod script;
 mod setback;
 mod stage;
 mod trial;
@@ -26,7 +25,7 @@ pub use setback::{Repair, Setback};
 pub use view::{Goal, Outcome, Pending, PlayError, Question, ShownBlock};
 
 use super::prose::{Text, filled, plain};
-use super::{Block, Lesson, Predict, Style};
+use super::{Block, Lesson, Predict, Style, challenge};
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse_statement;
@@ -43,12 +42,12 @@ use std::rc::Rc;
 /// A part of a lesson, and the reader's progress through it.
 #[derive(Clone, Debug)]
 pub struct LessonPlayer {
-    lesson: Rc<Lesson>,
-    part: usize,
-    style: Style,
+    pub(super) lesson: Rc<Lesson>,
+    pub(super) part: usize,
+    pub(super) style: Style,
     seen: Vec<ShownBlock>,
     /// The indexes of the goals in `seen`, which would otherwise be searched for every block that is shown.
-    goals: Vec<usize>,
+    pub(super) goals: Vec<usize>,
     goals_from: Option<BranchPoint>,
     /// The blocks of the goals that have been reached, in that order, and where each was reached.
     reached: Vec<(usize, BranchPoint)>,
@@ -61,8 +60,8 @@ pub struct LessonPlayer {
     /// The branches that the slider's last move has made.
     slider_branches: Vec<String>,
     /// The latest judgment of an attempt that has gone wrong.
-    review: Option<Rc<setback::Review>>,
-    moves: challenge::Moves,
+    pub(super) review: Option<Rc<setback::Review>>,
+    pub(super) moves: challenge::Moves,
     wrong: Vec<PlayError>,
     /// What the stops of the part draw, once a plain picture has needed that.
     reserved: Rc<OnceCell<Reserved>>,

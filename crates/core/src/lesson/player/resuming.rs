@@ -151,12 +151,12 @@ fn visit(run: &mut dyn Simulation, point: &BranchPoint) {
     }
 }
 
-pub(super) fn print_point(point: &BranchPoint, run: &dyn Simulation) -> String {
+pub(in crate::lesson) fn print_point(point: &BranchPoint, run: &dyn Simulation) -> String {
     let HistoryPoint { step, actions } = run.point_in_text(point);
     format!("{step} {actions} {}", point.branch)
 }
 
-pub(super) fn parse_point(text: &str) -> Option<BranchPoint> {
+pub(in crate::lesson) fn parse_point(text: &str) -> Option<BranchPoint> {
     let mut words = text.splitn(3, ' ');
     let step = words.next()?.parse().ok()?;
     let actions = words.next()?.parse().ok()?;

@@ -40,7 +40,7 @@ pub struct Repair {
 
 /// The latest judgment, which is kept because its trials are too slow for every frame.
 #[derive(Debug)]
-pub(super) struct Review {
+pub(in crate::lesson) struct Review {
     course: Course,
     step: u64,
     setback: Option<Setback>,

@@ -1,12 +1,12 @@
-//! Plays goals in turns: the reader makes a move, the part's `turn` follows it, and only then are the goals judged.
+//! Plays a challenge in turns: the reader makes a move, the part's `turn` follows it, and only then are the goals judged.
 //!
 //! A history does not tell a move from the actions of a turn, so the player keeps its own list of the moves.
 
-use super::resuming::{parse_point, print_point};
-use super::script::{holds, numbered};
-use super::{LessonPlayer, PlayError, ReaderAction, actions_since};
-use crate::lesson::Block;
-use crate::lesson::solution::parsed;
+use super::Block;
+use super::player::resuming::{parse_point, print_point};
+use super::player::script::{holds, numbered};
+use super::player::{LessonPlayer, PlayError, ReaderAction, actions_since};
+use super::solution::parsed;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::statement::Statement;
 use crate::session::Session;
@@ -62,7 +62,7 @@ impl LessonPlayer {
     }
 
     /// The statements of the part's turn, with their lines.
-    pub(in crate::lesson) fn turn(&self) -> Option<Vec<(u32, Statement)>> {
+    pub(super) fn turn(&self) -> Option<Vec<(u32, Statement)>> {
         self.turn_block().map(|(_, text)| numbered(text).collect())
     }
 
@@ -87,7 +87,7 @@ impl LessonPlayer {
     }
 
     /// Makes the moves in these numbered lines. A line may spell out the turn that has just been played, as a saved solution does.
-    pub(in crate::lesson) fn make_moves(
+    pub(super) fn make_moves(
         &mut self,
         lines: &[(u32, Statement)],
         run: &mut Session,
@@ -172,7 +172,7 @@ impl LessonPlayer {
     }
 
     /// For each goal, true if it has been reached.
-    pub(in crate::lesson) fn verdicts(&self, run: &dyn Simulation) -> Vec<bool> {
+    pub(super) fn verdicts(&self, run: &dyn Simulation) -> Vec<bool> {
         if !self.has_turn() {
             return run.goals_reached();
         }
