@@ -6,7 +6,7 @@ use crate::shortest;
 use base64::prelude::*;
 use quorarium_core::scenario::parse::parse_statement;
 use quorarium_core::services::etcd::command::{Error, Outcome, Request};
-use quorarium_core::services::etcd::parse;
+use quorarium_core::services::etcd::request_words;
 use quorarium_core::services::etcd::store::{KeyValue, Store};
 use quorarium_core::services::etcd::view::View;
 use quorarium_core::session::Session;

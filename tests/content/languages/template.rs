@@ -56,7 +56,12 @@ const SECTIONS: [(&str, &[&str]); 15] = [
     ("zookeeper", &["services/zookeeper", "services/console/zkcli"]),
     (
         "services-page",
-        &["services", "picture/layouts/recipes", "web/lab/state/console", "web/lab/view/console"],
+        &[
+            "services",
+            "picture/layouts/locks_and_recipes",
+            "web/lab/state/console",
+            "web/lab/view/console",
+        ],
     ),
     ("simulation", &["crates/engine", "catalog/own_node/conventions"]),
     ("interface", &[""]),

@@ -5,7 +5,7 @@
 //!
 //! | in etcd | here |
 //! |---|---|
-//! | the API | [`command`], [`parse`] |
+//! | the API | [`command`], [`request_words`] |
 //! | `etcdctl` itself, for the console | `etcdctl` |
 //! | `mvcc`, `txn` | [`store`] |
 //! | `v3_server.go` | `server` |
@@ -35,9 +35,9 @@ mod message;
 mod moments;
 mod mutex;
 mod outcomes;
-pub mod parse;
 pub(super) mod profile;
 mod recovery;
+pub mod request_words;
 mod rules;
 pub(crate) mod server;
 pub(crate) mod spelling;
@@ -274,7 +274,7 @@ impl Service for Etcd {
                     _ => Ok(command),
                 }
             }
-            _ => parse::command(words, None),
+            _ => request_words::command(words, None),
         }
     }
 

@@ -6,7 +6,7 @@
 use super::etcd::command::{self as etcd, Keys};
 use super::recipe;
 use super::zookeeper::command::{self as zookeeper, Read};
-use super::zookeeper::parse::Command;
+use super::zookeeper::request_words::Command;
 use quorarium_engine::protocol::command::{Operation, Reply};
 use quorarium_engine::protocol::value::Value;
 

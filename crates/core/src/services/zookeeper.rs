@@ -5,7 +5,7 @@
 //!
 //! | in ZooKeeper | here |
 //! |---|---|
-//! | the API | `command`, `parse` |
+//! | the API | `command`, `request_words` |
 //! | `zkCli`, for the console | `zkcli` |
 //! | `ZKUtil.visitSubTreeDFS` | `walk` |
 //! | `DataTree`, `PrepRequestProcessor` | `tree` |
@@ -29,10 +29,10 @@ mod invariants;
 mod message;
 mod moments;
 mod outcomes;
-pub(crate) mod parse;
 mod past;
 pub(super) mod profile;
 mod recipe;
+pub(crate) mod request_words;
 mod rules;
 mod server;
 pub(crate) mod spelling;
@@ -205,7 +205,7 @@ impl Service for ZooKeeper {
     fn parse(_client: ClientId, words: &[&str]) -> Parsed<Payload> {
         match words {
             [RECIPE, ..] => recipes::Command::parse(words),
-            _ => Ok(Payload::new(parse::command(words)?, joined(words), None)),
+            _ => Ok(Payload::new(request_words::command(words)?, joined(words), None)),
         }
     }
 

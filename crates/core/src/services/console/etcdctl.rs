@@ -8,7 +8,7 @@ use crate::services::console::{
 use crate::services::etcd::Etcd;
 use crate::services::etcd::client::{Client, Output};
 use crate::services::etcd::command::{Error, Keys, Op, Outcome, Request, Watch};
-use crate::services::etcd::parse::{is_plain_end, words_of};
+use crate::services::etcd::request_words::{is_plain_end, words_of};
 use crate::services::etcd::server::Server;
 use crate::services::etcd::spelling::{SECOND, request_in, spell, ttl_text, with_keys};
 use crate::services::etcd::view::View;

@@ -7,7 +7,7 @@ use crate::services::zookeeper::ZooKeeper;
 use crate::services::zookeeper::client::{Client, Output};
 use crate::services::zookeeper::command::{Error, Op, Outcome, Read, Request};
 use crate::services::zookeeper::handle::State;
-use crate::services::zookeeper::parse::{Command, Extra, from_operation, is_keyword};
+use crate::services::zookeeper::request_words::{Command, Extra, from_operation, is_keyword};
 use crate::services::zookeeper::spelling::{deleted_subtree, is_below, spell};
 use crate::services::zookeeper::tree::{Tree, Znode, name_of};
 use crate::services::zookeeper::watches::Event;

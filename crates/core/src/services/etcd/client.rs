@@ -7,7 +7,7 @@ use super::mutex::Mutex;
 use super::rules::*;
 use super::store::KeyValue;
 use super::watches::Watches;
-use super::{Outbox, Process, REQUEST_TIMEOUT, Timer, parse};
+use super::{Outbox, Process, REQUEST_TIMEOUT, Timer, request_words};
 use crate::services::recipe;
 use quorarium_engine::translation::{msg, tr};
 
@@ -102,7 +102,7 @@ impl Client {
             out.report(&instruction, recipe::RECEIVED);
             return self.mutex.on_command(command, instruction.to, &mut self.calls, out);
         }
-        let Some(command) = parse::from_operation(&instruction.operation) else { return };
+        let Some(command) = request_words::from_operation(&instruction.operation) else { return };
         let timeout = Micros(2 * out.length(&REQUEST_TIMEOUT).0);
         if let Request::Unwatch = Request::of(&command) {
             // Cancel its watches at every member that has one.
@@ -194,7 +194,7 @@ fn cite_result(outcome: &Outcome, reason: Option<&'static str>, out: &mut Outbox
 
 /// What the result of a command tells the application.
 fn meaning(instruction: &Instruction, outcome: &Outcome) -> &'static str {
-    let command = parse::from_operation(&instruction.operation);
+    let command = request_words::from_operation(&instruction.operation);
     let is_write = command.is_some_and(|it| Request::of(&it).is_logged());
     match outcome {
         Outcome::Error(Error::TimedOut | Error::ConnectionLost | Error::DeadlineExceeded)

@@ -132,7 +132,7 @@ pub struct Watch {
 }
 
 impl Request {
-    /// The request in a command that [`super::parse`] has made.
+    /// The request in a command that [`super::request_words`] has made.
     pub fn of(command: &Payload) -> &Request {
         command.open().unwrap_or_else(|| unreachable!("etcd was sent a command of another service"))
     }

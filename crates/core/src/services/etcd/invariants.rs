@@ -10,7 +10,7 @@ use super::message::Message;
 use super::recovery::Bumps;
 use super::server::Server;
 use super::store::{Change, KeyValue, Replica};
-use super::{Etcd, locks, parse};
+use super::{Etcd, locks, request_words};
 use crate::services::contract::{Call, Nodes, invariants};
 use crate::services::recipe::observer::Observer;
 use quorarium_engine::protocol::cluster::NodeId;
@@ -268,7 +268,7 @@ impl Ghost {
             && origin.counter <= last
         {
             self.position += 1;
-            let command = parse::from_operation(entry.operation());
+            let command = request_words::from_operation(entry.operation());
             let Some(command) = command.filter(|it| Request::of(it).is_logged()) else { continue };
             let request = Request::of(&command);
             let (call, changes) = (entry.call().map(Call::from), self.store.history.len());

@@ -11,7 +11,7 @@ use super::command::{Answer, Error, Outcome};
 use super::message::Message;
 use super::rules::{GRANT_FOR_LOCK, KEEP_ALIVE, SESSION_DONE};
 use super::store::KeyValue;
-use super::{Outbox, REQUEST_TIMEOUT, Timer, parse};
+use super::{Outbox, REQUEST_TIMEOUT, Timer, request_words};
 use crate::services::recipe::rules::{
     LIST, LOOK_BEFORE_TAKING, STOP_WHEN_DISCONNECTED, WATCH_NEXT_LOWER,
 };
@@ -116,7 +116,7 @@ impl Mutex {
         let brief = (words[0] == "txn").then(|| format!("put {}", words[2]));
         calls.server = self.server;
         let timeout = self.ttl.map_or(out.length(&REQUEST_TIMEOUT), |ttl| Micros(ttl.0 / 3));
-        let Ok(command) = parse::command(words, brief) else {
+        let Ok(command) = request_words::command(words, brief) else {
             unreachable!("the lock knows the commands")
         };
         Some(calls.ask_etcd(command, timeout, out))

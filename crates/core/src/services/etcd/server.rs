@@ -8,7 +8,7 @@ use super::recovery::Database;
 use super::rules::{self, *};
 use super::store::{KeyValue, Lease, Replica};
 use super::watchers::Watchers;
-use super::{Outbox, Process, REQUEST_TIMEOUT, Timer, parse};
+use super::{Outbox, Process, REQUEST_TIMEOUT, Timer, request_words};
 use quorarium_engine::translation::{msg, tr};
 
 use crate::services::contract::{Call, Derived, Text, list, table};
@@ -325,7 +325,7 @@ impl Server {
             self.membership.apply(origin, config, out);
         }
 
-        if let Some(command) = parse::from_operation(entry.operation())
+        if let Some(command) = request_words::from_operation(entry.operation())
             && Request::of(&command).is_logged()
         {
             let answer = self.apply_request(&command, out);

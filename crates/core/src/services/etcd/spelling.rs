@@ -1,7 +1,7 @@
 //! Writes a command as it is typed after `etcdctl`, for the console and for sentences.
 
 use super::command::{Keys, Op, Request, Watch};
-use super::parse::from_operation;
+use super::request_words::from_operation;
 use crate::services::shell::quoted;
 use quorarium_engine::protocol::command::Operation;
 use quorarium_engine::protocol::service::Payload;

@@ -3,7 +3,7 @@
 use super::calls::Calls;
 use super::client::Output;
 use super::command::{Answer, Error, Outcome, Request, Watch};
-use super::parse::words_of;
+use super::request_words::words_of;
 use super::rules::RESUME_WATCH;
 use super::{Outbox, REQUEST_TIMEOUT, Timer};
 use crate::scenario::command::joined;

@@ -3,14 +3,14 @@
 use super::command::{Error, Outcome, Request};
 use super::handle::{Caller, Handle, Notice, State};
 use super::message::Message;
-use super::parse::Extra;
 use super::recipe::rules::STAY_IN_SESSION;
 use super::recipe::{self, Input, Run};
+use super::request_words::Extra;
 use super::rules::LOSE_CONNECTION;
 use super::tree::{Session, Znode};
 use super::walk::Walk;
 use super::watches::Event;
-use super::{Outbox, Timer, parse};
+use super::{Outbox, Timer, request_words};
 use crate::services::contract::{Derived, list};
 use crate::services::recipe::{CONTENTION, Command, Token, resource};
 use crate::services::transcript::Transcript;
@@ -130,7 +130,7 @@ impl Client {
                 self.work_session = Some(handle.session);
             }
             Run::new(&mut self.program, handle, out).on_command(command);
-        } else if let Some(command) = parse::from_operation(&instruction.operation) {
+        } else if let Some(command) = request_words::from_operation(&instruction.operation) {
             if command.request == Request::CloseSession {
                 Run::new(&mut self.program, handle, out).stop();
             }

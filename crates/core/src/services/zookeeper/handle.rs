@@ -3,7 +3,7 @@
 
 use super::command::{Error, Op, Outcome, Path, Read, Request};
 use super::message::{Connect, Message, PING_XID};
-use super::parse::Command;
+use super::request_words::Command;
 use super::rules::*;
 use super::tree::{Packet, Session, Zxid, parent_of};
 use super::walk::Walk;

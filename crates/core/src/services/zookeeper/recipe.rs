@@ -15,7 +15,7 @@ pub use claim::{DECISION, decision, epoch_of};
 
 use super::command::{Error, Outcome, Path, Request};
 use super::handle::{Caller, Handle, State};
-use super::{Outbox, Timer, parse};
+use super::{Outbox, Timer, request_words};
 use crate::services::contract::{Derived, list};
 use crate::services::recipe::{
     BEGIN_ANEW, Belief, Command, IS_BUSY, IS_IDLE, Kind, Lock, Recipe, refuse,
@@ -266,7 +266,7 @@ impl<'r, 'o, 's> Run<'r, 'o, 's> {
         }
     }
 
-    fn ask(&mut self, step: Step, command: impl Into<parse::Command>) {
+    fn ask(&mut self, step: Step, command: impl Into<request_words::Command>) {
         self.enter(step);
         self.handle.ask(Caller::Recipe(self.program.asked), command.into(), self.out);
     }

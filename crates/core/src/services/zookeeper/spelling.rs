@@ -1,7 +1,7 @@
 //! Writes a command as it is typed into zkCli, for the console and for sentences.
 
 use super::command::{Op, Read, Request};
-use super::parse::{Command, from_operation};
+use super::request_words::{Command, from_operation};
 use crate::services::shell::{quoted, quoted_for_zkcli};
 use quorarium_engine::protocol::command::Operation;
 

@@ -7,7 +7,7 @@ use crate::picture::layouts::certificates::CERTIFICATES;
 use crate::picture::layouts::ring::RING;
 use crate::picture::layouts::service::{self, ServiceStages};
 use crate::picture::layouts::transaction::TRANSACTION;
-use crate::picture::layouts::{etcd, recipes};
+use crate::picture::layouts::{etcd, locks_and_recipes};
 use crate::picture::parts::target::Target;
 use crate::picture::{Frame, Shape};
 use crate::scene::Scene;
@@ -18,7 +18,7 @@ use quorarium_engine::translation::lookup;
 static BALLOTS_STAGE: Deferred<&Stage> = Deferred::new(&BALLOTS);
 static TRANSACTION_STAGE: Deferred<&Stage> = Deferred::new(&TRANSACTION);
 static CERTIFICATES_STAGE: Deferred<&Stage> = Deferred::new(&CERTIFICATES);
-static RECIPES_STAGES: Deferred<&ServiceStages> = Deferred::new(&recipes::STAGES);
+static RECIPES_STAGES: Deferred<&ServiceStages> = Deferred::new(&locks_and_recipes::STAGES);
 static ETCD_STAGES: Deferred<&ServiceStages> = Deferred::new(&etcd::STAGES);
 
 /// Says where a client of this protocol or service sends a request if the user names no node.
@@ -127,14 +127,14 @@ mod chunks {
 
     #[wasm_split_helpers::wasm_split(etcd, fallible)]
     pub(crate) fn etcd_stages() -> Result<(), Missing> {
-        RECIPES_STAGES.provide(&recipes::STAGES);
+        RECIPES_STAGES.provide(&locks_and_recipes::STAGES);
         ETCD_STAGES.provide(&etcd::STAGES);
         Ok(())
     }
 
     #[wasm_split_helpers::wasm_split(zookeeper, fallible)]
     pub(crate) fn zookeeper_stages() -> Result<(), Missing> {
-        RECIPES_STAGES.provide(&recipes::STAGES);
+        RECIPES_STAGES.provide(&locks_and_recipes::STAGES);
         Ok(())
     }
 }

@@ -9,7 +9,7 @@ use crate::services::contract::{Call, Text};
 use crate::services::etcd::calls::{Calls, take};
 use crate::services::etcd::command::{Answer, Error, Outcome};
 use crate::services::etcd::message::Message;
-use crate::services::etcd::{Outbox, Process, REQUEST_TIMEOUT, Timer, parse};
+use crate::services::etcd::{Outbox, Process, REQUEST_TIMEOUT, Timer, request_words};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::digest::Digest;
 use quorarium_engine::protocol::fact::facts;
@@ -231,7 +231,7 @@ impl ApiServer {
     /// Sends a command to etcd. The timeout is slightly longer than a member's, so that the member's own error arrives
     /// first.
     fn send_to_etcd(&mut self, words: &[&str], brief: Option<String>, out: &mut Outbox) -> u64 {
-        let Ok(command) = parse::command(words, brief) else {
+        let Ok(command) = request_words::command(words, brief) else {
             unreachable!("an API server sends commands")
         };
         self.calls.ask_etcd(command, Micros(out.length(&REQUEST_TIMEOUT).0 * 5 / 4), out)

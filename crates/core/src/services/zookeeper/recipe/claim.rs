@@ -5,7 +5,7 @@ use super::{Input, Run, Step};
 use crate::services::recipe::{Kind, Recipe, Token};
 use crate::services::zookeeper::Outbox;
 use crate::services::zookeeper::command::{Error, Op, Outcome, Path, Read, Request};
-use crate::services::zookeeper::parse::Command;
+use crate::services::zookeeper::request_words::Command;
 use crate::services::zookeeper::tree::{Znode, parent_of};
 use quorarium_engine::protocol::fact::facts;
 use quorarium_engine::translation::msg;
