@@ -151,7 +151,7 @@ fn commands() -> Vec<Command> {
 
 /// What our store says. A client's variables lack some fields of the keys that it has read, and this has them.
 fn execute(store: &mut Store, text: &str) -> Outcome {
-    let command = parse::command(&text.split(' ').collect::<Vec<_>>(), None).unwrap();
+    let command = request_words::command(&text.split(' ').collect::<Vec<_>>(), None).unwrap();
     match Request::of(&command) {
         request if request.has_duplicate_key() => Outcome::Error(Error::DuplicateKey),
         request => store.execute(request, &[]).outcome,
