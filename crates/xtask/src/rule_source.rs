@@ -37,12 +37,12 @@ const FOLDERS: [&str; 2] = ["crates/engine/src/protocols", "crates/core/src/serv
 /// The folder of code that all services share, which is not itself a service.
 const SHARED: &str = "recipe";
 
-/// The names of all protocols and services.
+/// The names of all protocols and services. Their folders have a profile, unlike those of the recipes and the consoles.
 pub fn protocols(root: &Path) -> io::Result<Vec<String>> {
     let mut names = Vec::new();
     for entry in fs::read_dir(root.join(FOLDERS[0]))?.chain(fs::read_dir(root.join(FOLDERS[1]))?) {
         let path = entry?.path();
-        if path.is_dir() && !path.ends_with(SHARED) {
+        if path.join("profile.rs").is_file() {
             names.extend(path.file_name().map(|name| name.to_string_lossy().into_owned()));
         }
     }

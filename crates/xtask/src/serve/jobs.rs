@@ -66,6 +66,7 @@ const RULES: &[(&str, &[Job], &[Rust])] = &[
     ("content/exercises/node.d.ts", &[], &[Rust::WebApp]),
     ("content/exercises/skeleton.js", &[], &Rust::ALL),
     ("content/exercises/", &[Job::Data(Data::Exercises)], &[]),
+    ("content/README.md", &[], &[]),
     ("content/python/", &[], &[]),
     ("crates/xtask/", &[], &[]),
     ("src/web", &[], &[Rust::WebApp]),
@@ -92,7 +93,9 @@ mod tests {
         for ending in [".md", ".scenario", "/de.toml", ".css"] {
             let content =
                 paths.iter().filter(|it| !it.starts_with("src/") && !it.starts_with("crates/"));
-            let content: Vec<_> = content.filter(|path| path.ends_with(ending)).collect();
+            let content: Vec<_> = content
+                .filter(|path| path.ends_with(ending) && *path != "content/README.md")
+                .collect();
             assert!(!content.is_empty(), "{ending}");
             for path in content {
                 let work = after_edit(path);
