@@ -27,7 +27,7 @@ const LAYERS: Layers = &[
     &["session", "scene", "explain", "story"],
     &["picture"],
     &["tools", "story/handout", "site/chunks"],
-    &["lesson", "tools/editor_help", "site/link", "site/start_cluster", "site/reference_pages"],
+    &["lesson", "tools/editor_help", "link", "site/start_cluster", "site/reference_pages"],
     &["site/summaries"],
     &["site", "tools/can_this_happen"],
     &["web", "cli", "class_list", "site/npm", "main.rs", "lib.rs"],
@@ -83,7 +83,7 @@ const SINGLE_COPIES: &[(&str, &str)] = &[
     ("<header class=\"top\"", "web/player/header.rs"),
     ("icons::PAUSE } else { icons::PLAY", "web/widgets/transport.rs"),
     ("class=\"transport\"", "web/widgets/transport.rs"),
-    ("split('&')", "site/link/query.rs"),
+    ("split('&')", "link/query.rs"),
 ];
 
 /// What only the player may do, each with the only files of the web app that may contain it.

@@ -20,9 +20,9 @@ pub(crate) use lessons::LessonCommand;
 pub(crate) use tasks::CommonTask;
 
 use super::pace::Speed;
+use quorarium_core::link::View;
 use quorarium_core::picture::parts::target::Target;
 use quorarium_core::session::past::bookmark::Bookmark;
-use quorarium_core::site::link::View;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum UiAction {

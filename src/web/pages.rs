@@ -4,7 +4,7 @@ use super::browser::lazy::{Lazy, Loaded};
 use super::player::page::Page;
 use super::{compare, experiments, find, multi_raft, practice, write};
 use quorarium_core::catalog::find_protocol;
-use quorarium_core::site::link::route::Route;
+use quorarium_core::link::route::Route;
 use quorarium_engine::protocols::ProtocolEntry;
 use yew::Html;
 

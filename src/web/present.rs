@@ -35,7 +35,7 @@ pub(crate) fn visit_presenting(address: &str) {
 /// The address that [`visit_presenting`] goes to.
 #[cfg(target_arch = "wasm32")]
 pub(crate) fn presenting(address: &str) -> String {
-    let (path, mut query) = quorarium_core::site::link::Query::split(address);
+    let (path, mut query) = quorarium_core::link::Query::split(address);
     if path != "#/learn" || query.get("file").is_some() {
         query.push("present", "1");
     }

@@ -2,7 +2,7 @@
 //!
 //! The text is for the maintainers, so it is never translated.
 
-use quorarium_core::site::link::Query;
+use quorarium_core::link::Query;
 
 /// The longest link to a new issue. Servers reject a URL of about 8 KB, and the redirect to a
 /// sign-in page encodes this one again.

@@ -1,8 +1,8 @@
 //! The list of pages, from which the menus and the search are built, and the part of the manual that explains each page.
 
 use quorarium_core::catalog;
-use quorarium_core::site::link::ready::{KUBERNETES, ReadyLab};
-use quorarium_core::site::link::route::Route;
+use quorarium_core::link::ready::{KUBERNETES, ReadyLab};
+use quorarium_core::link::route::Route;
 use quorarium_core::site::reference_pages::{REFERENCE_PAGES, ReferencePage};
 use quorarium_engine::protocols::ProtocolEntry;
 use quorarium_engine::translation::{lookup, msg, tr};

@@ -5,7 +5,7 @@ use crate::exams::{FIGURE_7, FIGURE_7_LOGS, FIVE_SERVERS, FOUR_ACCEPTORS};
 use crate::harness::Browser;
 use crate::page::Page;
 use crate::site;
-use quorarium_core::site::link::Link;
+use quorarium_core::link::Link;
 use quorarium_engine::protocols::PROTOCOLS;
 use thirtyfour::prelude::*;
 

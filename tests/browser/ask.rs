@@ -1,6 +1,6 @@
 //! Asking "Can this happen?" in a lab.
 
-use quorarium_core::site::link::Link;
+use quorarium_core::link::Link;
 use thirtyfour::prelude::*;
 
 #[allow(dead_code)]

@@ -2,7 +2,7 @@
 //!
 //! Sizes are in KB, with brotli and without fonts. No single file has a limit.
 
-use quorarium_core::site::link::Link;
+use quorarium_core::link::Link;
 use std::collections::BTreeSet;
 use std::fs;
 

@@ -1,6 +1,6 @@
 //! Under default settings, the page leaks nothing and drops nothing.
 
-use quorarium_core::site::link::{Link, Query};
+use quorarium_core::link::{Link, Query};
 use quorarium_core::site::reference;
 use thirtyfour::prelude::*;
 

@@ -1,7 +1,7 @@
 //! The first frame of a lab or a lesson, which the page shows before the program has arrived.
 
 use quorarium_core::catalog::entries;
-use quorarium_core::site::link::ready::READY_LABS;
+use quorarium_core::link::ready::READY_LABS;
 use serde_json::json;
 use thirtyfour::prelude::*;
 

@@ -7,8 +7,8 @@ use crate::figures;
 use crate::harness::Browser;
 use crate::page::Page;
 use quorarium_core::catalog;
-use quorarium_core::site::link::Link;
-use quorarium_core::site::link::ready::ReadyLab;
+use quorarium_core::link::Link;
+use quorarium_core::link::ready::ReadyLab;
 use thirtyfour::prelude::*;
 
 const DEFECTS: &str = include_str!("frame_defects.js");

@@ -1,7 +1,7 @@
 //! What a lecturer needs around a lecture: notes without a network, a code for the room, and paper.
 
+use quorarium_core::link::Link;
 use quorarium_core::scenario::presets;
-use quorarium_core::site::link::Link;
 use serde_json::json;
 use thirtyfour::prelude::*;
 

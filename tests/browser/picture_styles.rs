@@ -1,7 +1,7 @@
 //! Every picture has its styles, on the screen and on paper. Without them, the browser fills a shape with black.
 
+use quorarium_core::link::Link;
 use quorarium_core::scenario::presets::LECTURES;
-use quorarium_core::site::link::Link;
 use serde_json::json;
 use thirtyfour::prelude::*;
 

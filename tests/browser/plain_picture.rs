@@ -1,6 +1,6 @@
 //! The plain picture on the page: the lab offers it, it fills a lesson's stage, and its names reach the headline and the inspector.
 
-use quorarium_core::site::link::Link;
+use quorarium_core::link::Link;
 
 use crate::harness::Browser;
 

@@ -1,7 +1,7 @@
 //! A run reopens as the reader left it: at the lab's size limit, with a renamed branch, and in presenter mode.
 
+use quorarium_core::link::Link;
 use quorarium_core::session::running::capacity::LAB_STEPS_MAX;
-use quorarium_core::site::link::Link;
 use thirtyfour::prelude::*;
 
 use crate::harness::Browser;

@@ -4,7 +4,7 @@
 //! without a browser.
 
 use quorarium_core::catalog;
-use quorarium_core::site::link::Link;
+use quorarium_core::link::Link;
 use serde_json::json;
 use thirtyfour::prelude::*;
 

@@ -6,7 +6,7 @@ use std::fs;
 use miniz_oxide::inflate::decompress_to_vec;
 use quorarium_core::lesson::collection::lesson_stem;
 use quorarium_core::lesson::{Block, compile};
-use quorarium_core::site::link::{Link, Source};
+use quorarium_core::link::{Link, Source};
 use serde_json::json;
 use thirtyfour::prelude::*;
 

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use quorarium_core::site::link::Link;
+use quorarium_core::link::Link;
 use serde_json::json;
 use thirtyfour::prelude::*;
 

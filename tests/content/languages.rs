@@ -4,11 +4,11 @@ mod template;
 
 use crate::support::generated;
 use crate::support::scenarios::open;
+use quorarium_core::link::Link;
 use quorarium_core::picture::layouts::plain::renamed;
 use quorarium_core::picture::stills::still;
 use quorarium_core::scenario::presets::{self, PRESETS};
 use quorarium_core::session::reporting::json::run_to_json;
-use quorarium_core::site::link::Link;
 use quorarium_core::text::language::file::File;
 use quorarium_core::text::language::{LANGUAGES, OFFERS, install, translate_if_covered};
 use quorarium_engine::protocol::fact::fill;

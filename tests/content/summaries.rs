@@ -3,11 +3,11 @@
 use quorarium_core::catalog::{find_protocol, own_rules};
 use quorarium_core::lesson::collection::File;
 use quorarium_core::lesson::course::{TERMS, lessons};
+use quorarium_core::link::route::Route;
+use quorarium_core::link::{Link, Source};
 use quorarium_core::scenario::presets;
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::open::open_scenario;
-use quorarium_core::site::link::route::Route;
-use quorarium_core::site::link::{Link, Source};
 use quorarium_core::site::reference_pages::{REFERENCE_PAGES, ReferencePage};
 use quorarium_core::site::summaries::{Built, Evidence, build};
 use std::collections::{BTreeMap, BTreeSet};

@@ -1,9 +1,9 @@
 //! The key moments of etcd, Kubernetes and etcd's lock, and the reasons that their steps give.
 
 use crate::support::scenarios::open_inline;
+use quorarium_core::link::ready::KUBERNETES;
 use quorarium_core::scenario::presets::PRESETS;
 use quorarium_core::session::opening::open::open_scenario;
-use quorarium_core::site::link::ready::KUBERNETES;
 use std::collections::BTreeSet;
 
 const ETCD: &str = "cluster etcd 3; set latency 1ms; timeout A; run 20ms";

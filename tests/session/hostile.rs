@@ -6,11 +6,11 @@ use crate::support::sweep;
 use quorarium::web::embed::command::{EmbedCommand, Field, read};
 use quorarium::web::embed::options::{EmbedContent, Options};
 use quorarium::web::embed::spec::Spec;
+use quorarium_core::link::route::Route;
+use quorarium_core::link::{LINK_MAX, Link, View};
 use quorarium_core::scenario::parse::{parse, parse_statement};
 use quorarium_core::scenario::presets::PRESETS;
 use quorarium_core::session::opening::open;
-use quorarium_core::site::link::route::Route;
-use quorarium_core::site::link::{LINK_MAX, Link, View};
 
 /// The number of links, of frames and of messages for each unit of the budget.
 const INPUTS: u32 = 8_000;

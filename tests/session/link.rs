@@ -4,7 +4,7 @@ use proptest::collection::vec;
 use proptest::option::of;
 use proptest::prelude::*;
 use proptest::sample::select;
-use quorarium_core::site::link::{LINK_MAX, Link, Source, View, quotable};
+use quorarium_core::link::{LINK_MAX, Link, Source, View, quotable};
 
 fn link() -> impl Strategy<Value = Link> {
     let source = prop_oneof![

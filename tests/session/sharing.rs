@@ -4,9 +4,9 @@ use quorarium::web::action::UiAction;
 use quorarium::web::lab::state::sharing::{BrowserEffect, ScenarioText};
 use quorarium::web::lab::state::story::StoryTab;
 use quorarium::web::lab::state::{LabState, open_session};
+use quorarium_core::link::{Link, Source};
 use quorarium_core::scenario::presets;
 use quorarium_core::session::opening::open;
-use quorarium_core::site::link::{Link, Source};
 
 const SET_UP: &str = "cluster raft 5\nseed 7\n";
 

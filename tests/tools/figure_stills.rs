@@ -1,7 +1,7 @@
 //! `quorarium stills` draws each figure where the page opens it, and `check` notes the stills that are missing.
 
 use crate::support::program::{folder, quorarium, written};
-use quorarium_core::site::link::Link;
+use quorarium_core::link::Link;
 use serde_json::Value;
 use std::fs;
 use std::path::{Path, PathBuf};

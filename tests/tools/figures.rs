@@ -4,7 +4,7 @@ use crate::support::program::{folder, quorarium, written};
 use quorarium::web::embed::options::{Controls, Panel, Theme};
 use quorarium::web::embed::snippets::{Content, Snippet, Tool};
 use quorarium::web::embed::spec::Spec;
-use quorarium_core::site::link::Link;
+use quorarium_core::link::Link;
 
 const GOOD: &str = "```quorarium\ncluster raft 3\ntimeout A\n```\n";
 

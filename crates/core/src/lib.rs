@@ -10,6 +10,7 @@ pub mod assets;
 pub mod catalog;
 pub mod explain;
 pub mod lesson;
+pub mod link;
 pub mod picture;
 pub mod scenario;
 pub mod scene;

@@ -1,9 +1,8 @@
-//! What makes a site of the program: links, static pages, summaries, the manual, and the data for other sites.
+//! What makes a site of the program: static pages, summaries, the manual, and the data for other sites.
 
 pub mod chunks;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod figure_stills;
-pub mod link;
 pub mod npm;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod reference;

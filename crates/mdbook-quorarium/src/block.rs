@@ -1,11 +1,11 @@
 //! Parses a fenced block such as `quorarium scenario=raft/figure-8 step=50`, which may have a scenario as its body.
 
 use crate::settings::Settings;
+use quorarium_core::link::figure::RestingStop;
+use quorarium_core::link::{Kind, Query, figure};
 use quorarium_core::scenario::parse::parse_statement;
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::scenario::word::unknown;
-use quorarium_core::site::link::figure::RestingStop;
-use quorarium_core::site::link::{Kind, Query, figure};
 use quorarium_core::text::closing_quotes;
 use quorarium_engine::protocol::time::Micros;
 

@@ -7,8 +7,8 @@
 use crate::block::Block;
 use crate::moment::{Moment, Twin};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
-use quorarium_core::site::link::figure::RestingStop;
-use quorarium_core::site::link::{Kind, to_base64url};
+use quorarium_core::link::figure::RestingStop;
+use quorarium_core::link::{Kind, to_base64url};
 use quorarium_core::text::escaped;
 use quorarium_core::text::language::ENGLISH;
 use std::fmt::Write;

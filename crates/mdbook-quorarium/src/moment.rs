@@ -7,6 +7,10 @@ use miniz_oxide::deflate::compress_to_vec;
 use quorarium_core::catalog;
 use quorarium_core::catalog::find_protocol;
 use quorarium_core::lesson::course;
+use quorarium_core::link::figure::RestingStop;
+use quorarium_core::link::{
+    Kind, LINK_MAX, Link, Source, View, figure, to_base64url, without_notes,
+};
 use quorarium_core::picture::layouts::space_time::Arrangement;
 use quorarium_core::picture::stills::{mermaid, still};
 use quorarium_core::scenario::presets;
@@ -15,10 +19,6 @@ use quorarium_core::session::Session;
 use quorarium_core::session::past::bookmark::Bookmark;
 use quorarium_core::session::reporting::runner;
 use quorarium_core::site::figure_stills;
-use quorarium_core::site::link::figure::RestingStop;
-use quorarium_core::site::link::{
-    Kind, LINK_MAX, Link, Source, View, figure, to_base64url, without_notes,
-};
 use quorarium_core::story::order::StoryStop;
 use quorarium_engine::wording::plural;
 

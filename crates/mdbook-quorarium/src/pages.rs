@@ -4,12 +4,12 @@
 use crate::block::Block;
 use crate::moment::{Moment, Twin, check_length};
 use crate::settings::Still;
+use quorarium_core::link::{Kind, Link, Query, figure};
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::scenario::word::unknown;
 use quorarium_core::session::lint::run_multi_raft;
 use quorarium_core::site::figure_stills::pages::{self, Drawn, Wanted};
 use quorarium_core::site::figure_stills::{self, WIDTHS};
-use quorarium_core::site::link::{Kind, Link, Query, figure};
 use quorarium_core::tools::compare::Comparison;
 use quorarium_core::tools::exercise::catalog::{EXERCISE_LESSONS, find_exercise_lesson};
 use quorarium_core::tools::experiment::Experiment;

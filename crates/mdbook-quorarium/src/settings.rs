@@ -1,9 +1,9 @@
 //! The options that a block can set for itself, and `book.toml` for all blocks.
 
+use quorarium_core::link::Kind;
 use quorarium_core::picture::markup::stylesheet::{Theme, stylesheet};
 use quorarium_core::picture::stills::still;
 use quorarium_core::scenario::word::unknown;
-use quorarium_core::site::link::Kind;
 use quorarium_core::text::language::LANGUAGES;
 
 /// The default width of a picture, which is that of mdBook's column of text.

@@ -6,7 +6,7 @@ mod building;
 use mdbook_driver::MDBook;
 use mdbook_preprocessor::PreprocessorContext;
 use mdbook_quorarium::Quorarium;
-use quorarium_core::site::link::{Link, Source};
+use quorarium_core::link::{Link, Source};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;

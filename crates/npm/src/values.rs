@@ -1,8 +1,8 @@
 //! Values between Rust and JavaScript: arguments are checked, results become plain objects, and errors are thrown.
 
 use js_sys::JsString;
+use quorarium_core::link::TEXT_MAX;
 use quorarium_core::scenario::diagnostic::{Diagnostic, ErrorKind};
-use quorarium_core::site::link::TEXT_MAX;
 use quorarium_core::site::npm::{ApiResult, too_long};
 use serde::{Deserialize, Serialize};
 use serde_wasm_bindgen::Serializer;

@@ -1,8 +1,8 @@
 //! Checks the lines of a block that set the options of its embed, such as `#| controls: step`.
 
+use quorarium_core::link::figure::{RestingStop, Setting, options};
 use quorarium_core::scenario::diagnostic::Diagnostic;
 use quorarium_core::scenario::word::unknown;
-use quorarium_core::site::link::figure::{RestingStop, Setting, options};
 
 /// The options that `embed.js` reads.
 const NAMES: [&str; 12] = [

@@ -1,7 +1,7 @@
 //! The choices that actions name: dialogs, panels, filters and the layout of the space-time view.
 
+use quorarium_core::link::names;
 use quorarium_core::picture::parts::target::Target;
-use quorarium_core::site::link::names;
 use std::fmt;
 use std::str::FromStr;
 

@@ -8,7 +8,7 @@ use gloo_timers::future::TimeoutFuture;
 use gloo_utils::{document, window};
 use js_sys::futures::JsFuture;
 use js_sys::{JSON, Promise, Uint8Array};
-use quorarium_core::site::link::quotable;
+use quorarium_core::link::quotable;
 use quorarium_core::text::{self, NotText};
 use quorarium_engine::translation::tr;
 use std::cell::Cell;

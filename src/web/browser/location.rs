@@ -5,7 +5,7 @@ use wasm_bindgen::JsValue;
 
 /// The part of the address from its `#` on.
 pub fn fragment() -> String {
-    quorarium_core::site::link::route::repaired(&window().location().hash().unwrap_or_default())
+    quorarium_core::link::route::repaired(&window().location().hash().unwrap_or_default())
 }
 
 /// The address of the page, up to its `#`.

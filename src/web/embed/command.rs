@@ -2,7 +2,7 @@
 //! carried out but what is listed here.
 
 use super::options::Theme;
-use quorarium_core::site::link::{TEXT_MAX, quotable};
+use quorarium_core::link::{TEXT_MAX, quotable};
 
 /// The version of the messages.
 pub const VERSION: f64 = 1.0;

@@ -1,8 +1,8 @@
 //! The options of an embed, parsed from a URL such as `#/embed/raft/figure-8?k=20&controls=step`.
 
-use quorarium_core::site::link::ready::ReadyLab;
-use quorarium_core::site::link::route::Route;
-use quorarium_core::site::link::{Link, Parameter, QUESTION_PARAMETERS, Query, few, quotable};
+use quorarium_core::link::ready::ReadyLab;
+use quorarium_core::link::route::Route;
+use quorarium_core::link::{Link, Parameter, QUESTION_PARAMETERS, Query, few, quotable};
 use quorarium_engine::translation::tr;
 
 /// An optional part of the embed, shown next to the stage.

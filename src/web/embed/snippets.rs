@@ -6,8 +6,8 @@ mod as_text;
 pub(crate) mod recipes;
 
 use super::spec::{Size, Spec};
-use quorarium_core::site::link::figure::RestingStop;
-use quorarium_core::site::link::{Kind, Query};
+use quorarium_core::link::figure::RestingStop;
+use quorarium_core::link::{Kind, Query};
 use quorarium_core::text::escaped;
 use quorarium_core::tools::find_bug::undecided::Undecided;
 use quorarium_engine::translation::tr;

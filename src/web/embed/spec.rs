@@ -1,8 +1,8 @@
 //! An author's choice of content, size and options for an embed, and its addresses.
 
 use super::options::{Controls, EmbedContent, Options, Panel, is_lesson};
-use quorarium_core::site::link::figure::RestingStop;
-use quorarium_core::site::link::{Kind, Query, quotable};
+use quorarium_core::link::figure::RestingStop;
+use quorarium_core::link::{Kind, Query, quotable};
 use quorarium_core::text::language::{ENGLISH, LANGUAGES};
 use quorarium_engine::protocol::digest::Digest;
 use quorarium_engine::translation::tr;

@@ -7,7 +7,7 @@ use crate::web::widgets::icon::icon;
 use quorarium_core::lesson::course::{COURSE, CoursePart, Entry, is_core};
 use quorarium_core::lesson::progress::Progress;
 use quorarium_core::lesson::progress::onward::Onward;
-use quorarium_core::site::link::lesson_source::CHAPTER;
+use quorarium_core::link::lesson_source::CHAPTER;
 use quorarium_engine::protocol::headline::capitalised;
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;

@@ -9,7 +9,7 @@ use quorarium_core::lesson::course::{ABOUT, Listed, Outline, lessons};
 use quorarium_core::lesson::path::{LearningPath, minutes};
 use quorarium_core::lesson::progress::Progress;
 use quorarium_core::lesson::progress::onward::Onward;
-use quorarium_core::site::link::lesson_source::LessonSource;
+use quorarium_core::link::lesson_source::LessonSource;
 use quorarium_core::site::reference_pages::{REFERENCE, REFERENCE_PAGES, ReferencePage};
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;

@@ -2,7 +2,7 @@
 
 use crate::web::browser;
 use quorarium_core::lesson::path::guide::{Guide, Suggestion, Target};
-use quorarium_core::site::link::lesson_source::{LessonSource, along};
+use quorarium_core::link::lesson_source::{LessonSource, along};
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 

@@ -14,7 +14,7 @@ use quorarium_core::lesson::course::{
 };
 use quorarium_core::lesson::overview::anchor;
 use quorarium_core::lesson::passage::Kind;
-use quorarium_core::site::link::lesson_source::{ENDING, LessonSource, along, resuming};
+use quorarium_core::link::lesson_source::{ENDING, LessonSource, along, resuming};
 use quorarium_core::site::reference_pages::ReferencePage;
 use quorarium_core::text::language::ENGLISH;
 use quorarium_core::tools::practice::topics::taught_in;

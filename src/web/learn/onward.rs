@@ -8,7 +8,7 @@ use crate::web::widgets::icon::icon;
 use quorarium_core::lesson::course::listed;
 use quorarium_core::lesson::path::LearningPath;
 use quorarium_core::lesson::progress::onward::Onward;
-use quorarium_core::site::link::lesson_source::LessonSource;
+use quorarium_core::link::lesson_source::LessonSource;
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 

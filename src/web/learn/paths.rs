@@ -2,7 +2,7 @@
 
 use quorarium_core::lesson::path::LearningPath;
 use quorarium_core::lesson::progress::Progress;
-use quorarium_core::site::link::lesson_source::{LessonSource, along};
+use quorarium_core::link::lesson_source::{LessonSource, along};
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 

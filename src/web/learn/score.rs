@@ -10,8 +10,8 @@ use crate::web::storage::progress;
 use quorarium_core::lesson::Lesson;
 use quorarium_core::lesson::progress::Progress;
 use quorarium_core::lesson::solution::{Grade, Solution};
+use quorarium_core::link::lesson_source::LessonSource;
 use quorarium_core::session::Session;
-use quorarium_core::site::link::lesson_source::LessonSource;
 use std::cell::RefCell;
 use std::rc::Rc;
 

@@ -7,8 +7,8 @@ use crate::web::storage::saved::Entry;
 use crate::web::storage::{progress, saved_work};
 use quorarium_core::lesson::course::lessons;
 use quorarium_core::lesson::progress::last_part::LastPart;
-use quorarium_core::site::link::Query;
-use quorarium_core::site::link::lesson_source::{LessonSource, RESUME};
+use quorarium_core::link::Query;
+use quorarium_core::link::lesson_source::{LessonSource, RESUME};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 

@@ -2,8 +2,8 @@
 
 use super::views::View;
 use crate::web::player::address::{Snapshot, text_of};
+use quorarium_core::link::{Link, Query, Source};
 use quorarium_core::session::running::multi_raft::presets::PRESETS;
-use quorarium_core::site::link::{Link, Query, Source};
 use quorarium_engine::multi_raft::descriptor::RangeId;
 use quorarium_engine::protocol::time::Micros;
 

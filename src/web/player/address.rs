@@ -4,9 +4,7 @@ use crate::web::browser::files::{self, Unreadable};
 use crate::web::browser::lazy::{Loading, lazy};
 use crate::web::browser::location;
 use crate::web::storage::saved_work;
-use quorarium_core::site::link::{
-    LINK_MAX, Link, Query, Source, TEXT_MAX, quotable, without_notes,
-};
+use quorarium_core::link::{LINK_MAX, Link, Query, Source, TEXT_MAX, quotable, without_notes};
 use quorarium_engine::translation::{msg, tr};
 use web_sys::File;
 

@@ -11,7 +11,7 @@ use crate::web::browser::lazy::NOT_LOADED;
 use crate::web::browser::location;
 use crate::web::storage::{is_losing_texts, saved_work};
 use gloo_timers::callback::Timeout;
-use quorarium_core::site::link::Query;
+use quorarium_core::link::Query;
 use quorarium_engine::translation::tr;
 
 /// How long the address waits after a change, in milliseconds, because browsers limit how often it may be replaced.

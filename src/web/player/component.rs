@@ -17,7 +17,7 @@ use crate::web::widgets::dialog::{follow_sheet, place_menu};
 use crate::web::{crash, keys};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
-use quorarium_core::site::link::Query;
+use quorarium_core::link::Query;
 use quorarium_engine::translation::in_english;
 use std::any::Any;
 use std::cell::Cell;

@@ -14,9 +14,9 @@ use crate::web::browser::location;
 use crate::web::keys::KEYS;
 use crate::web::widgets::dialog::{STYLE, frame};
 use crate::web::widgets::still_buttons::Stills;
+use quorarium_core::link::Query;
 use quorarium_core::scenario::drawing::PictureChoice;
 use quorarium_core::session::past::bookmark::Bookmark;
-use quorarium_core::site::link::Query;
 use quorarium_engine::translation::{msg, tr};
 use yew::prelude::*;
 

@@ -6,9 +6,9 @@ use crate::web::widgets::icon::{brand, icon};
 use crate::web::widgets::transport::button;
 use crate::web::{icons, language};
 use quorarium_core::lesson::course::challenged_in;
+use quorarium_core::link::route::Route;
 use quorarium_core::scene::consequences::rules_off_label;
 use quorarium_core::session::running::branch_name::shown_name;
-use quorarium_core::site::link::route::Route;
 use quorarium_engine::translation::tr;
 use yew::prelude::*;
 

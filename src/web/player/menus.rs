@@ -6,7 +6,7 @@ use crate::web::site::{self, Entry};
 use crate::web::widgets::dialog::{item, linked_item};
 use crate::web::widgets::icon::icon;
 use crate::web::{icons, language};
-use quorarium_core::site::link::route::Route;
+use quorarium_core::link::route::Route;
 use quorarium_core::site::reference_pages::REFERENCE;
 use quorarium_core::text::language::LANGUAGES;
 use quorarium_engine::translation::{lookup, tr};

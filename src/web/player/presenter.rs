@@ -9,7 +9,7 @@ use crate::web::present::command::Command;
 use crate::web::present::notes::NotesUpdate;
 use crate::web::present::presentation::{Presentation, unit};
 use crate::web::present::slide::{Layout, band, words};
-use quorarium_core::site::link::Query;
+use quorarium_core::link::Query;
 use quorarium_engine::translation::tr;
 use web_sys::HtmlElement;
 use yew::prelude::*;

@@ -3,8 +3,8 @@
 use super::share::{Shared, copyable, save};
 use crate::web::browser::location;
 use crate::web::problem_report::{details, new_issue};
+use quorarium_core::link::Query;
 use quorarium_core::repository_url;
-use quorarium_core::site::link::Query;
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 

@@ -4,7 +4,7 @@ use super::address::{self, Addressed, TOO_LONG};
 use super::component::Player;
 use crate::web::action::CommonTask;
 use crate::web::browser::{files, location};
-use quorarium_core::site::link::Query;
+use quorarium_core::link::Query;
 use quorarium_engine::translation::{lookup, msg, tr};
 use web_sys::File;
 

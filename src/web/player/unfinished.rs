@@ -8,7 +8,7 @@ use super::page::{Keeper, Mode};
 use crate::web::crash;
 use crate::web::storage::saved_work;
 use gloo_timers::callback::Timeout;
-use quorarium_core::site::link::Query;
+use quorarium_core::link::Query;
 
 /// The name under which the work of a visit is saved.
 const WORK: &str = "work";

@@ -1,7 +1,7 @@
 //! Which problem to show: the one that an address names, or else the one that the student should try next.
 
 use super::record::{GOAL, Id, Record};
-use quorarium_core::site::link::{Link, Query, quotable};
+use quorarium_core::link::{Link, Query, quotable};
 use quorarium_core::tools::practice::{Family, families, find_family};
 use quorarium_engine::translation::tr;
 

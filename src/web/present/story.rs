@@ -6,15 +6,15 @@ use quorarium_core::session::Session;
 /// A story without its speaker notes, comments and checks, so that its link fits into a QR code.
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) fn for_audience(session: &Session) -> String {
-    quorarium_core::site::link::without_notes(&session.to_whole_scenario())
+    quorarium_core::link::without_notes(&session.to_whole_scenario())
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use quorarium_core::link::Link;
     use quorarium_core::scenario::presets::LECTURES;
     use quorarium_core::session::opening::open::open_scenario;
-    use quorarium_core::site::link::Link;
 
     #[test]
     fn a_copy_of_any_lecture_fits_into_a_qr_code_with_all_of_its_stops() {

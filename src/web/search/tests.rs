@@ -5,7 +5,7 @@ mod questions;
 use super::actions::ACTIONS;
 use super::documents::{self, Document, Downloads, EXAMPLES, Kind};
 use super::ranking::Index;
-use quorarium_core::site::link::route::Route;
+use quorarium_core::link::route::Route;
 use quorarium_core::site::static_pages;
 use quorarium_core::text::language::file::File;
 use quorarium_core::text::language::install;

@@ -3,7 +3,7 @@
 use crate::web::browser::files;
 use quorarium_core::lesson::progress::Progress;
 use quorarium_core::lesson::progress::record::Record;
-use quorarium_core::site::link::lesson_source::LessonSource;
+use quorarium_core::link::lesson_source::LessonSource;
 use std::cell::RefCell;
 
 /// The name under which the progress is stored.

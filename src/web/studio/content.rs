@@ -3,10 +3,10 @@
 use crate::web::embed::spec::Spec;
 use quorarium_core::catalog::{entries, find_protocol};
 use quorarium_core::lesson::course::COURSE;
+use quorarium_core::link::Kind;
 use quorarium_core::scenario::presets::{self, Preset};
 use quorarium_core::session::Session;
 use quorarium_core::session::running::multi_raft;
-use quorarium_core::site::link::Kind;
 use quorarium_core::tools::compare::COMPARISONS;
 use quorarium_core::tools::exercise::catalog::EXERCISE_LESSONS;
 use quorarium_core::tools::experiment::TITLES;

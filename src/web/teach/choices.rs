@@ -2,7 +2,7 @@
 
 use super::WORKSHEETS;
 use crate::class_list;
-use quorarium_core::site::link::{Query, quotable};
+use quorarium_core::link::{Query, quotable};
 use quorarium_core::tools::practice::worksheet::{self, LONG_SEEDS, StudentSheet};
 use quorarium_core::tools::practice::{Family, Group, families};
 use quorarium_engine::translation::{in_english, tr};

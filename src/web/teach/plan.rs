@@ -70,8 +70,8 @@ mod tests {
     use super::super::outline;
     use super::*;
     use quorarium_core::lesson::course::{CHALLENGES, FILES};
+    use quorarium_core::link::Query;
     use quorarium_core::scenario::presets;
-    use quorarium_core::site::link::Query;
 
     #[test]
     fn the_plan_fills_75_minutes_and_every_link_leads_to_what_it_names() {

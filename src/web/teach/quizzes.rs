@@ -1,7 +1,7 @@
 //! The quizzes that a teacher has printed. Each quiz has a seed of its own, so this list is how a later visit prints its keys.
 
 use crate::web::storage::Storage;
-use quorarium_core::site::link::Query;
+use quorarium_core::link::Query;
 
 /// The entry with the list. Its first line is the version, and each further one is a date, a space and a quiz's parameters.
 const QUIZZES: &str = "quorarium-quizzes";

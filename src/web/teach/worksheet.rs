@@ -20,7 +20,7 @@ use gloo_timers::callback::Timeout;
 use gloo_timers::future::TimeoutFuture;
 use quorarium_core::assets::live::style_sheets;
 use quorarium_core::catalog::find_protocol;
-use quorarium_core::site::link::Query;
+use quorarium_core::link::Query;
 use quorarium_core::text::language::ENGLISH;
 use quorarium_core::tools::practice::Group;
 use quorarium_core::tools::practice::worksheet::{

@@ -4,7 +4,7 @@ use super::icon::icon;
 use crate::web::icons;
 use quorarium_core::lesson::course::Entry;
 use quorarium_core::lesson::map::goal_without;
-use quorarium_core::site::link::lesson_source::LessonSource;
+use quorarium_core::link::lesson_source::LessonSource;
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 

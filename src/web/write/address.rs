@@ -1,8 +1,8 @@
 //! The address of an exercise, and the code and the schedule that a shared link adds to it.
 
+use quorarium_core::link::lesson_source::LessonSource;
+use quorarium_core::link::{Link, Query, Source, quotable};
 use quorarium_core::scenario::section::{self, SectionKind};
-use quorarium_core::site::link::lesson_source::LessonSource;
-use quorarium_core::site::link::{Link, Query, Source, quotable};
 use quorarium_core::text::normalize;
 use quorarium_engine::translation::tr;
 

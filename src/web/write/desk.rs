@@ -13,7 +13,7 @@ use crate::web::widgets::editor::{Annotated, GoTo, Problem};
 use gloo_timers::callback::Timeout;
 use quorarium_core::lesson::Lesson;
 use quorarium_core::lesson::exercise::{Exercise, without_solution_line};
-use quorarium_core::site::link::quotable;
+use quorarium_core::link::quotable;
 use quorarium_core::text::normalize;
 use quorarium_engine::translation::tr;
 use std::rc::Rc;

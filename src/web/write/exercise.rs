@@ -16,7 +16,7 @@ use crate::web::player::{Playable, Remote, built_around};
 use crate::web::widgets::buttons::segment;
 use gloo_events::EventListener;
 use gloo_utils::window;
-use quorarium_core::site::link::Query;
+use quorarium_core::link::Query;
 use quorarium_engine::translation::tr;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};

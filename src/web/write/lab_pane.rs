@@ -10,7 +10,7 @@ use crate::web::widgets::buttons::button;
 use crate::web::widgets::editor::MarkKind;
 use crate::web::widgets::memo::{Memo, memo_keyed};
 use quorarium_core::catalog::own_node::Ran;
-use quorarium_core::site::link::quotable;
+use quorarium_core::link::quotable;
 use quorarium_engine::sim::trace::TraceLine;
 use quorarium_engine::translation::tr;
 use std::cmp::Ordering;

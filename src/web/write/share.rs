@@ -7,7 +7,7 @@ use crate::web::browser::files;
 use crate::web::lab::state::LabState;
 use crate::web::player::address::Snapshot;
 use crate::web::player::share::Offer;
-use quorarium_core::site::link::Link;
+use quorarium_core::link::Link;
 use quorarium_engine::translation::{msg, tr};
 use yew::prelude::*;
 

@@ -6,7 +6,7 @@ use super::lines;
 use super::results::Results;
 use crate::web::storage::{Memory, Storage};
 use quorarium_core::catalog::own_node::NodeCode;
-use quorarium_core::site::link::Query;
+use quorarium_core::link::Query;
 use quorarium_core::tools::exercise::plan::Plan;
 use quorarium_core::tools::exercise::report::Verdict;
 use quorarium_core::tools::exercise::script::play;

@@ -5,10 +5,10 @@ use super::desk::Desk;
 use crate::web::lab::state::LabState;
 use crate::web::widgets::editor::Annotated;
 use quorarium_core::catalog::own_node::NodeCode;
+use quorarium_core::link::Query;
 use quorarium_core::scenario::section;
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_core::session::opening::trust;
-use quorarium_core::site::link::Query;
 
 impl Desk {
     pub fn record(&self, state: &LabState) -> Query {

@@ -10,7 +10,7 @@ use quorarium_core::lesson::exercise::links::{exercise_address, lesson_address};
 use quorarium_core::lesson::exercise::{CodeSolution, solution_file};
 use quorarium_core::lesson::prose::{LinkTarget, plain};
 use quorarium_core::lesson::{Block, DecodeError, Lesson};
-use quorarium_core::site::link::lesson_source::LessonSource;
+use quorarium_core::link::lesson_source::LessonSource;
 use quorarium_core::tools::exercise::catalog::{EXERCISE_LESSONS, FILES};
 use quorarium_core::tools::exercise::script::play;
 use std::fs;

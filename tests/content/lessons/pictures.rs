@@ -4,10 +4,10 @@ use super::{COURSE, source};
 use quorarium_core::lesson::player::{LessonPlayer, Pending, perform, statements};
 use quorarium_core::lesson::prose::plain;
 use quorarium_core::lesson::{Block, Lesson};
+use quorarium_core::link::View;
 use quorarium_core::picture::Frame;
 use quorarium_core::picture::markup::svg;
 use quorarium_core::session::Session;
-use quorarium_core::site::link::View;
 use quorarium_core::tools::experiment::strip::Strip;
 use std::rc::Rc;
 

@@ -4,7 +4,7 @@ use quorarium_core::lesson::passage::Kind;
 use quorarium_core::lesson::player::{LessonPlayer, Question, ShownBlock};
 use quorarium_core::lesson::reading::{Reading, Run};
 use quorarium_core::lesson::{Lesson, Predict};
-use quorarium_core::site::link::Query;
+use quorarium_core::link::Query;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 

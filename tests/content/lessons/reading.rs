@@ -9,12 +9,12 @@ use quorarium_core::lesson::progress::last_part::LastPart;
 use quorarium_core::lesson::prose::Prose;
 use quorarium_core::lesson::reading::{Heading, Reading, Run};
 use quorarium_core::lesson::{Block, Lesson, overview};
+use quorarium_core::link::Query;
 use quorarium_core::picture::layouts::description::Assembled;
 use quorarium_core::picture::parts::target::Target;
 use quorarium_core::session::Session;
 use quorarium_core::session::pacing::watching;
 use quorarium_core::session::running::multi_raft::MultiRaftSession;
-use quorarium_core::site::link::Query;
 use std::fs;
 use std::rc::Rc;
 

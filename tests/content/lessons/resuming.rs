@@ -4,10 +4,10 @@ use super::{COURSE, source};
 use crate::support::sweep;
 use quorarium_core::lesson::Lesson;
 use quorarium_core::lesson::player::{LessonPlayer, Pending, ShownBlock, perform};
+use quorarium_core::link::Query;
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::open::open_scenario;
 use quorarium_core::session::running::simulation::Simulation;
-use quorarium_core::site::link::Query;
 use std::rc::Rc;
 
 const OWN: &str = include_str!("../../data/frozen/own-format6.md");

@@ -7,11 +7,11 @@ use quorarium::web::embed::snippets::Tool;
 use quorarium_core::catalog;
 use quorarium_core::catalog::custom::is_custom;
 use quorarium_core::lesson::{Control, Detail};
+use quorarium_core::link::ready::READY_LABS;
+use quorarium_core::link::{Link, QUESTION_PARAMETERS, View};
 use quorarium_core::picture::charts::diagram::DIAGRAMS;
 use quorarium_core::scenario::presets::LECTURE_CARDS;
 use quorarium_core::session::reporting::runner::run_scenario;
-use quorarium_core::site::link::ready::READY_LABS;
-use quorarium_core::site::link::{Link, QUESTION_PARAMETERS, View};
 use quorarium_core::tools::exercise::catalog::EXERCISE_LESSONS;
 use quorarium_core::tools::exercise::suites::Suites;
 use quorarium_core::tools::practice::Group;
@@ -74,7 +74,7 @@ fn the_labs_and_the_parameters_of_their_links_are_listed() {
     assert_eq!(listed(LAB, "| `v` |", "|"), names(View::ALL.iter().map(|it| it.name())));
 
     // Of the strings in the parser, the parameters are those that it does not reject as unknown.
-    let parser = passage("crates/core/src/site/link.rs", "fn take(", "fn print(");
+    let parser = passage("crates/core/src/link.rs", "fn take(", "fn print(");
     let is_known = |name: &&str| {
         let (_, problems) = Link::parse(&format!("{name}=1"));
         name.chars().all(char::is_lowercase) && !problems.concat().contains("known parameter")

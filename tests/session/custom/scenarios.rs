@@ -5,10 +5,10 @@ use quorarium::web::lab::state::sharing::{LabTask, ScenarioText};
 use quorarium::web::lab::state::{LabState, open_session};
 use quorarium_core::catalog::own_node::NodeCode;
 use quorarium_core::catalog::{entries, find_protocol};
+use quorarium_core::link::Link;
 use quorarium_core::scenario::parse::{parse, parse_statement};
 use quorarium_core::session::Session;
 use quorarium_core::session::reporting::runner::run_scenario;
-use quorarium_core::site::link::Link;
 use quorarium_core::tools::compare::Comparison;
 use quorarium_core::tools::experiment::Experiment;
 

@@ -7,6 +7,7 @@ use super::player::resuming::{parse_point, print_point};
 use super::player::script::{holds, numbered};
 use super::player::{LessonPlayer, PlayError, ReaderAction, actions_since};
 use super::solution::parsed;
+use crate::link::Query;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::statement::Statement;
 use crate::session::Session;
@@ -14,7 +15,6 @@ use crate::session::opening::open::STEPS_MAX;
 use crate::session::past::bookmark::BranchPoint;
 use crate::session::resolving::moves::Move;
 use crate::session::running::simulation::Simulation;
-use crate::site::link::Query;
 use quorarium_engine::sim::history::HistoryPoint;
 
 /// The explanation is offered after this many moves without a win.

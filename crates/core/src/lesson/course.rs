@@ -1,6 +1,6 @@
 //! The course: its lessons in order, as lists show them, and the terms that they explain. It is compiled in.
 
-use crate::site::link::lesson_source::{LessonSource, along};
+use crate::link::lesson_source::{LessonSource, along};
 use crate::text::language::ENGLISH;
 use quorarium_engine::translation::{lookup, tr};
 use serde::{Deserialize, Serialize};

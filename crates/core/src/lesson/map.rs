@@ -1,7 +1,7 @@
 //! Finds the lesson that teaches a lab, a rule, a scenario or a comparison. `content/map.toml` is the source.
 
 use super::course::{CHALLENGES, Challenge, Entry, lessons};
-use crate::site::link::lesson_source::LessonSource;
+use crate::link::lesson_source::LessonSource;
 
 /// The names of one kind. Each row has the id of a lesson, and the names that it teaches, separated by spaces.
 #[derive(Clone, Copy, Debug)]

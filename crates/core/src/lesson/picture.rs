@@ -1,8 +1,8 @@
 //! A part's choice of what its picture shows.
 
+use crate::link::View;
 use crate::picture::marks::emphasis::{ABOUT, Emphasis};
 use crate::scenario::picture_parts::PicturePart;
-use crate::site::link::View;
 use serde::{Deserialize, Serialize};
 
 /// The extras that a lesson draws next to the stage rather than on it.

@@ -13,12 +13,12 @@ pub use text::Heading;
 
 use super::passage::{Kind, Passage, linked};
 use super::player::{LessonPlayer, Pending, PlayError};
+use crate::link::Query;
 use crate::scenario::invitation::Invitation;
 use crate::scenario::statement::Statement;
 use crate::session::Session;
 use crate::session::resolving::moves::InvitedMove;
 use crate::session::running::simulation::Simulation;
-use crate::site::link::Query;
 use quorarium_engine::protocol::time::Micros;
 
 /// A part of a lesson, and how far the reader has read it.

@@ -3,13 +3,13 @@
 
 pub mod pages;
 
+use crate::link::figure::RestingStop;
+use crate::link::{Kind, View};
 use crate::picture::layouts::space_time::Arrangement;
 use crate::picture::markup::stylesheet::{Theme, stylesheet};
 use crate::picture::stills::still;
 use crate::session::Session;
 use crate::session::past::bookmark::Bookmark;
-use crate::site::link::figure::RestingStop;
-use crate::site::link::{Kind, View};
 use crate::story::handout::images::{Images, Look};
 use serde::Serialize;
 

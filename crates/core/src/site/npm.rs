@@ -7,6 +7,7 @@ pub mod lists;
 
 use crate::session::lint::Warning;
 
+use crate::link::TEXT_MAX;
 use crate::picture::markup::stylesheet::{Theme, stylesheet};
 use crate::picture::stills::still;
 use crate::scenario::condition::Condition;
@@ -20,7 +21,6 @@ use crate::session::Session;
 use crate::session::opening::open::{self, OpenedScenario, STEPS_MAX};
 use crate::session::reporting::json::{self, State, Step};
 use crate::session::reporting::runner;
-use crate::site::link::TEXT_MAX;
 use serde::Serialize;
 use serde_json::Value as Json;
 

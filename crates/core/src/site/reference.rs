@@ -2,13 +2,13 @@
 //! a page whose examples open in the lab, and as `llms.txt`.
 
 use crate::catalog;
+use crate::link::Link;
 use crate::scenario::grammar::conditions::CONDITIONS;
 use crate::scenario::grammar::forms::{GROUPS, ROWS};
 use crate::scenario::parse::parse;
 use crate::scenario::presets;
 use crate::scenario::statement::Statement;
 use crate::session::Session;
-use crate::site::link::Link;
 use quorarium_engine::protocol::domain::Domain;
 use quorarium_engine::protocol::erased::AnyProtocol;
 use quorarium_engine::protocol::invariant;

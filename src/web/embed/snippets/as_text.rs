@@ -2,7 +2,7 @@
 
 use super::recipes::Recipe;
 use super::{DECK, Snippet, Spec, Tool, attributes, book_setup, folder, for_slide, script_tag};
-use quorarium_core::site::link::figure::{self, OPTION, RestingStop};
+use quorarium_core::link::figure::{self, OPTION, RestingStop};
 use quorarium_core::text::escaped;
 use quorarium_engine::translation::tr;
 

@@ -7,11 +7,11 @@ use crate::web::browser::location;
 use crate::web::embed::{mailbox, parent};
 use crate::web::player::address::packed;
 use crate::web::player::page::Page;
+use quorarium_core::link::{Link, Query, figure};
 use quorarium_core::scenario::diagnostic::Diagnostic;
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::session::opening::open::open_with_capacity;
 use quorarium_core::session::running::capacity::LAB_STEPS_MAX;
-use quorarium_core::site::link::{Link, Query, figure};
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 

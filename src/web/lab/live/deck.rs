@@ -22,9 +22,9 @@ use crate::web::player::{Playable, Remote, find};
 use crate::web::present::command::Command;
 use crate::web::present::presentation::unit;
 use crate::web::present::visit_presenting;
+use quorarium_core::link::route::Route;
 use quorarium_core::picture::parts::target::Target;
 use quorarium_core::scenario::presets;
-use quorarium_core::site::link::route::Route;
 use yew::classes;
 
 /// How much the picture is enlarged on a 1920 by 1080 slide, so that the text of a log entry is 32 pixels high, and no

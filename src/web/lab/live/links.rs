@@ -13,12 +13,12 @@ use crate::web::player::address::{Addressed, Keep, Snapshot, saved_text, unpack}
 use crate::web::storage::is_losing_texts;
 use crate::web::widgets::loader::reload_if_outdated;
 use quorarium_core::catalog::custom::is_custom;
+use quorarium_core::link::figure::RestingStop;
+use quorarium_core::link::ready::READY_LABS;
+use quorarium_core::link::{Link, QUESTION_PARAMETERS, Query, Source, TEXT_MAX};
 use quorarium_core::scenario::drawing::PictureChoice;
 use quorarium_core::scenario::section;
 use quorarium_core::session::typed_line::SEED;
-use quorarium_core::site::link::figure::RestingStop;
-use quorarium_core::site::link::ready::READY_LABS;
-use quorarium_core::site::link::{Link, QUESTION_PARAMETERS, Query, Source, TEXT_MAX};
 use quorarium_core::tools::editor_help::check;
 use quorarium_engine::translation::tr;
 

@@ -10,10 +10,10 @@ mod record;
 mod tests;
 
 use super::LabState;
+use quorarium_core::link::View;
 use quorarium_core::picture::layouts::stage::{self, Stage};
 use quorarium_core::scenario::statement::RECIPE;
 use quorarium_core::services::console::{Line, Rejection};
-use quorarium_core::site::link::View;
 use quorarium_engine::protocol::cluster::NodeId;
 
 #[derive(Default)]

@@ -2,8 +2,8 @@
 
 use super::LabState;
 use crate::web::action::UiAction;
-use quorarium_core::site::link::Query;
-use quorarium_core::site::link::ready::ReadyLab;
+use quorarium_core::link::Query;
+use quorarium_core::link::ready::ReadyLab;
 use quorarium_engine::translation::tr;
 
 /// True if an address names only a lab, and perhaps its picture.
@@ -91,9 +91,9 @@ impl LabState {
 mod tests {
     use super::*;
     use crate::web::lab::state::fresh_text;
+    use quorarium_core::link::ready::READY_LABS;
     use quorarium_core::session::opening::open::open_scenario;
     use quorarium_core::session::typed_line::SEED;
-    use quorarium_core::site::link::ready::READY_LABS;
 
     fn fresh(text: &str, prepare: fn(&mut LabState)) -> LabState {
         let mut lab = LabState::new(open_scenario(text).unwrap().session);

@@ -16,9 +16,9 @@ use super::suggestions::repairs;
 use crate::web::action::UiAction;
 use crate::web::action::commands::commands;
 use quorarium_core::lesson::player::LessonPlayer;
+use quorarium_core::link::Link;
 use quorarium_core::scenario::drawing::{PictureChoice, PictureKind};
 use quorarium_core::scenario::picture_parts::PicturePart;
-use quorarium_core::site::link::Link;
 
 use address::Address;
 use branch_edits::BranchEdits;
@@ -206,7 +206,7 @@ impl LabState {
             plain
         });
         (self.view_options.view, self.view_options.sheet) =
-            (quorarium_core::site::link::View::Stage, None);
+            (quorarium_core::link::View::Stage, None);
     }
 
     /// Overrides the scenario's picture, or lets the scenario decide.

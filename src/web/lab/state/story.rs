@@ -12,7 +12,7 @@ mod tests;
 
 use super::LabState;
 use super::reader::StoryReader;
-use quorarium_core::site::link::names;
+use quorarium_core::link::names;
 use std::cell::Cell;
 
 names! {

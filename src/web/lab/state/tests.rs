@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::web::action::{Panel, Sheet};
-use quorarium_core::site::link::View;
+use quorarium_core::link::View;
 use std::collections::BTreeMap;
 
 fn lab() -> LabState {

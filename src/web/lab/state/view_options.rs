@@ -3,9 +3,9 @@
 use super::LabState;
 use super::story::StoryTab;
 use crate::web::action::{EventFilter, Panel, Sheet, Spacing, UiAction};
+use quorarium_core::link::View;
 use quorarium_core::picture::parts::target::Target;
 use quorarium_core::scenario::drawing::PictureChoice;
-use quorarium_core::site::link::View;
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::profile::Workload;
 

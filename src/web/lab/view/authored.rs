@@ -4,10 +4,10 @@ use crate::web::browser::lazy::lazy;
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::reader::cues::Place;
 use quorarium_core::assets::live::style_sheets;
+use quorarium_core::link::View;
 use quorarium_core::picture::layouts::description::Description;
 use quorarium_core::picture::marks::emphasis::Emphasis;
 use quorarium_core::scenario::drawing::PictureKind;
-use quorarium_core::site::link::View;
 
 /// Describes the picture of a run, with the emphasis of its present stop.
 type Describe = fn(&mut LabState, Emphasis) -> Description;

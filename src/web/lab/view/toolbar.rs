@@ -8,9 +8,9 @@ use crate::web::player::header::{
 };
 use crate::web::widgets::icon::icon;
 use quorarium_core::lesson::course::WITH_CHALLENGES;
+use quorarium_core::link::route::Route;
+use quorarium_core::link::{Query, View};
 use quorarium_core::scene::Scene;
-use quorarium_core::site::link::route::Route;
-use quorarium_core::site::link::{Query, View};
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
 

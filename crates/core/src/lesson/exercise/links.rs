@@ -2,8 +2,8 @@
 
 use crate::lesson::Lesson;
 use crate::lesson::course::lessons;
-use crate::site::link::Query;
-use crate::site::link::lesson_source::LessonSource;
+use crate::link::Query;
+use crate::link::lesson_source::LessonSource;
 use crate::tools::exercise::catalog::find_exercise_lesson;
 
 /// The address of `write:NAME` in a lesson that came from `source`. The name is `ID` or `ID/PART`.

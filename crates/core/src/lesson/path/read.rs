@@ -3,8 +3,8 @@
 use super::LearningPath;
 use super::guide::{Guide, Section, Suggestion, Target};
 use crate::lesson::course::Listed;
+use crate::link::route::Route;
 use crate::scenario::word::{did_you_mean, unknown};
-use crate::site::link::route::Route;
 use crate::tools::practice::topics::TOPICS;
 use serde::Deserialize;
 use toml::Spanned;

@@ -6,8 +6,8 @@ use super::resuming::parse_point;
 use super::{LessonPlayer, Pending, ShownBlock};
 use crate::lesson::reading::Run;
 use crate::lesson::{Block, course};
+use crate::link::Query;
 use crate::session::running::simulation::Simulation;
-use crate::site::link::Query;
 
 /// Records from a0462045 leave out the questions that the reader skipped, which matters where a rewritten part has several.
 /// These are the digests of those parts' scripts in that release, with the positions of their questions.

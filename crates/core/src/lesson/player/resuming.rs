@@ -5,9 +5,9 @@
 
 use super::{LessonPlayer, Pending, ShownBlock};
 use crate::lesson::Block;
+use crate::link::Query;
 use crate::session::past::bookmark::{Bookmark, BranchPoint};
 use crate::session::running::simulation::Simulation;
-use crate::site::link::Query;
 use quorarium_engine::protocol::digest::Digest;
 use quorarium_engine::sim::history::HistoryPoint;
 

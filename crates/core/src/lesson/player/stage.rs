@@ -4,10 +4,10 @@ use super::super::prose::resolve_target;
 use super::super::{Block, Control, Detail, Picture};
 use super::{LessonPlayer, Pending, ShownBlock};
 use crate::lesson::overview::belongs_to_caption;
+use crate::link::View;
 use crate::picture::marks::emphasis::Emphasis;
 use crate::picture::parts::target::Target;
 use crate::session::Session;
-use crate::site::link::View;
 use quorarium_engine::multi_raft::descriptor::RangeId;
 
 impl LessonPlayer {

@@ -4,7 +4,7 @@ use super::Progress;
 use super::last_part::LastPart;
 use crate::lesson::course::Listed;
 use crate::lesson::path::LearningPath;
-use crate::site::link::lesson_source::{LessonSource, along, resuming};
+use crate::link::lesson_source::{LessonSource, along, resuming};
 
 /// The part that a reader goes on with.
 #[derive(Clone, Copy, Debug)]

@@ -1,7 +1,7 @@
 //! A reader's progress in all courses, as the browser stores it and as a code transfers it to another browser.
 
 use super::{Progress, pieces};
-use crate::site::link::percent_encode;
+use crate::link::percent_encode;
 use std::fmt;
 use std::str::FromStr;
 

@@ -8,7 +8,7 @@ use crate::lesson::passage::Kind;
 use crate::lesson::player::ShownBlock;
 use crate::lesson::prose::{Text, plain};
 use crate::lesson::{Block, Choice, Predict};
-use crate::site::link::Query;
+use crate::link::Query;
 use quorarium_engine::protocol::digest::Digest;
 
 /// The parameter for each question: its block, the digest of its words, and the two digests of the choice, if one was made.

@@ -8,8 +8,8 @@ use crate::lesson::Block;
 use crate::lesson::passage::{Kind, Passage};
 use crate::lesson::player::{LessonPlayer, Pending};
 use crate::lesson::prose::{Prose, Text, plain};
+use crate::link::Query;
 use crate::session::running::simulation::Simulation;
-use crate::site::link::Query;
 use quorarium_engine::protocol::digest::Digest;
 
 impl Reading {

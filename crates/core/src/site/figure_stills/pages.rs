@@ -2,11 +2,11 @@
 //! adversary and practice problems.
 
 use crate::catalog::{entries, find_protocol};
+use crate::link::{Kind, Query};
 use crate::picture::charts::multi_raft;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::word::unknown;
 use crate::session::running::multi_raft::{MultiRaftSession, presets::PRESETS};
-use crate::site::link::{Kind, Query};
 use crate::tools::compare::{self, COMPARISONS, Comparison, report};
 use crate::tools::experiment::measurement::Measurement;
 use crate::tools::experiment::{self, EXPERIMENTS, Experiment};

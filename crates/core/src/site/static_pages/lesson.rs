@@ -14,7 +14,7 @@ use crate::lesson::course::{self, headword};
 use crate::lesson::overview::anchor;
 use crate::lesson::player::{PlayError, ShownBlock};
 use crate::lesson::prose::plain;
-use crate::site::link::lesson_source::LessonSource;
+use crate::link::lesson_source::LessonSource;
 use crate::site::reference_pages::ReferencePage;
 use crate::text::escaped;
 use crate::text::language::{ENGLISH, LANGUAGES};

@@ -2,7 +2,7 @@
 
 use super::frame::{Address, Page, REFERENCE_STYLE};
 use super::{File, preview};
-use crate::site::link::route::Route;
+use crate::link::route::Route;
 use crate::site::reference_pages::ReferencePage;
 use crate::text::language::ENGLISH;
 

@@ -1,9 +1,9 @@
 //! Finds the step that shows a line of a reference page, by running scenarios.
 
 use crate::lesson::collection::File;
+use crate::link::{Link, Source};
 use crate::scenario::presets;
 use crate::session::reporting::runner::end_of_scenario;
-use crate::site::link::{Link, Source};
 use crate::site::reference_pages::ReferencePage;
 use quorarium_engine::sim::event::EventKind;
 use quorarium_engine::sim::network::Body;

@@ -6,7 +6,7 @@ use crate::web::lab::state::reader::cues::Place;
 use crate::web::lab::state::reader::is_story;
 use crate::web::player::address::packed;
 use crate::web::present::story::for_audience;
-use quorarium_core::site::link::{Link, Query};
+use quorarium_core::link::{Link, Query};
 use quorarium_engine::protocol::digest::Digest;
 use std::cell::OnceCell;
 use std::rc::Rc;

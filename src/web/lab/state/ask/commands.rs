@@ -3,9 +3,9 @@
 use crate::web::action::commands::commands;
 use crate::web::action::{Commands, UiAction};
 use crate::web::lab::state::LabState;
+use quorarium_core::link;
 use quorarium_core::session::lint::dormant_rules::DormantRule;
 use quorarium_core::session::past::bookmark::Bookmark;
-use quorarium_core::site::link;
 use quorarium_core::tools::can_this_happen::draft::Draft;
 use quorarium_core::tools::can_this_happen::plan::Plan;
 use quorarium_core::tools::can_this_happen::question::Question;

@@ -2,8 +2,8 @@
 //! not part of the run.
 
 use super::{Aside, Console, Typed};
+use quorarium_core::link::Query;
 use quorarium_core::services::console::LineKind;
-use quorarium_core::site::link::Query;
 use quorarium_engine::protocol::cluster::NodeId;
 
 /// The most asides that are kept, because `help` alone prints several kilobytes.

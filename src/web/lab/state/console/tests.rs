@@ -61,7 +61,7 @@ fn assert_replays(state: &LabState) {
 #[test]
 #[ignore = "takes long: cargo xtask test --only slow"]
 fn the_first_apply_plays_from_its_beginning_and_skips_no_step() {
-    let mut state = lab(quorarium_core::site::link::ready::KUBERNETES.scenario);
+    let mut state = lab(quorarium_core::link::ready::KUBERNETES.scenario);
     state.playback.reduced_motion = false;
     let start = state.run.step();
     enter(&mut state, &["kubectl apply -f web.yaml"]);

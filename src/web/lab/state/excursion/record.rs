@@ -6,8 +6,8 @@
 use super::{Excursion, Trail, Turn};
 use crate::web::lab::state::LabState;
 use quorarium_core::explain::stall::Span;
+use quorarium_core::link::Query;
 use quorarium_core::session::past::bookmark::Bookmark;
-use quorarium_core::site::link::Query;
 use quorarium_engine::sim::history::HistoryPoint;
 
 const VERSION: &str = "1";

@@ -4,8 +4,8 @@ use super::*;
 use crate::web::lab::state::reader::cues::{Place, Words};
 use crate::web::lab::state::reader::moves::{self, Command};
 use crate::web::lab::state::sharing::ScenarioText;
+use quorarium_core::link::Link;
 use quorarium_core::scenario::presets::{self, LECTURES, Preset};
-use quorarium_core::site::link::Link;
 
 /// The record of two moves at the fourth stop of the lecture on replication, as its first version stored it.
 const FROZEN: &str = include_str!("../../../../../tests/data/frozen/what-if-1.txt");

@@ -7,9 +7,9 @@ use crate::web::lab::state::suggestions::suggestions;
 use crate::web::lab::state::{LabState, fresh_text};
 use quorarium_core::catalog::custom::is_custom;
 use quorarium_core::catalog::entries;
+use quorarium_core::link::ready::READY_LABS;
 use quorarium_core::picture::parts::target::Target;
 use quorarium_core::session::opening::open::open_scenario;
-use quorarium_core::site::link::ready::READY_LABS;
 use quorarium_engine::sim::event::EventKind;
 
 const FRAME_MS: f64 = 40.0;

@@ -4,9 +4,9 @@ use super::cues::{Cue, Place, Words};
 use crate::web::action::commands::commands;
 use crate::web::action::{Commands, UiAction};
 use crate::web::lab::state::LabState;
+use quorarium_core::link::figure::RestingStop;
 use quorarium_core::session::past::bookmark::Bookmark;
 use quorarium_core::session::resolving::moves::InvitedMove;
-use quorarium_core::site::link::figure::RestingStop;
 use quorarium_engine::translation::tr;
 
 commands! {

@@ -5,11 +5,11 @@ use super::moves::{self, Command};
 use crate::web::action::UiAction;
 use crate::web::lab::state::sharing::ScenarioText;
 use crate::web::lab::state::{LabState, open_session};
+use quorarium_core::link::Link;
+use quorarium_core::link::figure::RestingStop;
 use quorarium_core::picture::parts::target::Target;
 use quorarium_core::scenario::presets;
 use quorarium_core::scenario::subject::Subject;
-use quorarium_core::site::link::Link;
-use quorarium_core::site::link::figure::RestingStop;
 
 const STORY: &str = "title Mine
 cluster raft 3
@@ -226,7 +226,7 @@ fn an_address_tells_two_stops_at_one_step_apart() {
 
     let link = Link { step: Some(lab.run.step()), ..Link::default() };
     let mut reloaded = opened(ScenarioText::Packed(STORY.to_string()), link);
-    moves::prefer_stop(&mut reloaded, quorarium_core::site::link::figure::RestingStop::Numbered(4));
+    moves::prefer_stop(&mut reloaded, quorarium_core::link::figure::RestingStop::Numbered(4));
     assert_eq!(shown(&reloaded), shown(&lab));
 }
 

@@ -3,9 +3,9 @@
 use crate::web::lab::state::LabState;
 use crate::web::lab::state::excursion::Excursion;
 use crate::web::lab::state::story::StoryTab;
+use quorarium_core::link::ready::KUBERNETES;
+use quorarium_core::link::{Link, Query, View};
 use quorarium_core::scenario::drawing::PictureChoice;
-use quorarium_core::site::link::ready::KUBERNETES;
-use quorarium_core::site::link::{Link, Query, View};
 
 /// The link to the current step, which is rebuilt when the reader acts or pauses.
 #[derive(Default)]

@@ -2,8 +2,8 @@
 
 use super::{LabState, ScenarioText};
 use crate::web::action::Sheet;
+use quorarium_core::link::Link;
 use quorarium_core::session::opening::trust;
-use quorarium_core::site::link::Link;
 
 /// A scenario whose code has not been compiled, with all that is needed to open it.
 pub(crate) struct Withheld {

@@ -2,9 +2,9 @@
 
 use super::ScenarioText;
 use crate::web::lab::state::{LabState, reader};
+use quorarium_core::link::{Link, Query};
 use quorarium_core::scenario::drawing::PictureChoice;
 use quorarium_core::scenario::section;
-use quorarium_core::site::link::{Link, Query};
 
 const HEAD: &str = "#: opens 1 ";
 
@@ -61,7 +61,7 @@ impl LabState {
 mod tests {
     use super::*;
     use crate::web::lab::state::open_session;
-    use quorarium_core::site::link::View;
+    use quorarium_core::link::View;
 
     fn opened(text: &str) -> LabState {
         let mut lab = LabState::new(open_session("cluster raft 3\n").unwrap());

@@ -5,10 +5,10 @@ use super::ScenarioText;
 use crate::web::lab::state::reader::moves::rest_at;
 use crate::web::lab::state::{LabState, open_session};
 use miniz_oxide::inflate::decompress_to_vec;
+use quorarium_core::link::figure::RestingStop;
+use quorarium_core::link::{Link, QUESTION_PARAMETERS, Query, Source};
 use quorarium_core::scenario::presets;
 use quorarium_core::session::past::bookmark::Bookmark;
-use quorarium_core::site::link::figure::RestingStop;
-use quorarium_core::site::link::{Link, QUESTION_PARAMETERS, Query, Source};
 use serde_json::{Value, json};
 
 /// Opens the part of an address that follows `#/lab/`, and returns the lab with the link's text.

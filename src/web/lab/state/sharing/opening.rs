@@ -4,6 +4,7 @@ use super::LabState;
 use crate::web::crash::{self, Notes};
 use crate::web::lab::state::reader::{self, StoryReader};
 use quorarium_core::catalog::find_protocol;
+use quorarium_core::link::{Link, Source, TEXT_MAX, quotable};
 use quorarium_core::scenario::diagnostic::{Diagnostic, ErrorKind};
 use quorarium_core::scenario::parse::is_history;
 use quorarium_core::scenario::presets;
@@ -14,7 +15,6 @@ use quorarium_core::session::exporting::export::Written;
 use quorarium_core::session::opening::open;
 use quorarium_core::session::past::bookmark::Bookmark;
 use quorarium_core::session::running::capacity::LAB_STEPS_MAX;
-use quorarium_core::site::link::{Link, Source, TEXT_MAX, quotable};
 use quorarium_engine::translation::tr;
 
 /// A scenario text, tagged with its origin. Unless its link names a step, a story opens at its first stop. For any other

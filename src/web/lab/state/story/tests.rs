@@ -7,8 +7,8 @@ use crate::web::lab::state::reader::cues::Place;
 use crate::web::lab::state::reader::moves;
 use crate::web::lab::state::sharing::{LabTask, ScenarioText};
 use crate::web::lab::state::{LabState, open_session};
+use quorarium_core::link::Link;
 use quorarium_core::scenario::presets;
-use quorarium_core::site::link::Link;
 use quorarium_core::tools::editor_help::check;
 
 const SET_UP: &str = "cluster raft 5\nseed 7\n";

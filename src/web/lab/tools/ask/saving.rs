@@ -5,7 +5,7 @@ use crate::web::lab::live::LiveLab;
 use crate::web::lab::live::links::save_edit;
 use crate::web::lab::state::ask::commands::Command;
 use crate::web::storage::saved_work;
-use quorarium_core::site::link::Query;
+use quorarium_core::link::Query;
 use quorarium_core::tools::can_this_happen::grid::Grid;
 
 /// Updates the panel. It begins with the protocol's saved question, and saves every change.

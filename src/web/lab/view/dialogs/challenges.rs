@@ -4,7 +4,7 @@ use crate::web::icons;
 use crate::web::storage::progress::load_progress;
 use crate::web::widgets::icon::icon;
 use quorarium_core::lesson::course::{CHALLENGES, Challenge, Overview};
-use quorarium_core::site::link::lesson_source::LessonSource;
+use quorarium_core::link::lesson_source::LessonSource;
 use quorarium_core::text::language::ENGLISH;
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;

@@ -2,8 +2,8 @@
 
 use super::article::plain_text;
 use super::links::SITE;
+use crate::link::Link;
 use crate::scenario::parse::parse;
-use crate::site::link::Link;
 use pulldown_cmark::{Event, Tag, TagEnd};
 
 /// The script and the start tag of the embed for the image at this position, if a figure's block directly precedes its paragraph.

@@ -1,8 +1,8 @@
 //! Writes and reads the cells as they are typed, whether or not they form a state.
 
 use super::{Grid, Row};
+use crate::link::Query;
 use crate::scenario::parse::parse_line;
-use crate::site::link::Query;
 use quorarium_engine::protocol::digest::Digest;
 
 impl Grid {

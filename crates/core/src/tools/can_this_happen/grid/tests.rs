@@ -1,9 +1,9 @@
 //! From typed and pasted cells to a run, and back.
 
 use super::{Column, Grid, Place};
+use crate::link::Query;
 use crate::scenario::presets::PRESETS;
 use crate::session::opening::open::open_scenario;
-use crate::site::link::Query;
 
 fn grid(text: &str) -> Grid {
     Grid::of(&open_scenario(text).unwrap().session).unwrap()

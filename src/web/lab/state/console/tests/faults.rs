@@ -4,8 +4,8 @@
 use super::{assert_replays, enter, lab, output, shown};
 use crate::web::action::UiAction;
 use crate::web::lab::state::LabState;
+use quorarium_core::link::ready::ReadyLab;
 use quorarium_core::picture::stills::still;
-use quorarium_core::site::link::ready::ReadyLab;
 
 const FAULTS: [&[&str]; 3] = [&["crash"], &["isolate"], &["isolate", "crash"]];
 

@@ -3,7 +3,7 @@
 use super::{FRAME_MS, Viewer};
 use crate::web::action::{Panel, UiAction};
 use crate::web::pace::Speed;
-use quorarium_core::site::link::ready::KUBERNETES;
+use quorarium_core::link::ready::KUBERNETES;
 use quorarium_engine::protocol::headline::Count;
 use quorarium_engine::protocols::PROTOCOLS;
 

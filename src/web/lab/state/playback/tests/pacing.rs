@@ -2,8 +2,8 @@
 
 use super::{FRAME_MS, Viewer};
 use crate::web::lab::state::fresh_text;
+use quorarium_core::link::ready::{KUBERNETES, ReadyLab};
 use quorarium_core::session::typed_line::SEED;
-use quorarium_core::site::link::ready::{KUBERNETES, ReadyLab};
 
 impl Viewer {
     fn from_menu(protocol: &str) -> Viewer {

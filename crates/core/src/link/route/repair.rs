@@ -1,7 +1,7 @@
 //! Addresses as they arrive from mail, chat and web pages: with a sentence's punctuation at the end, escaped for HTML, or
 //! percent-encoded once too often.
 
-use crate::site::link::query::{pairs, percent_decode};
+use crate::link::query::{pairs, percent_decode};
 
 /// The parameters whose values are free text. Such a value may contain an encoded `&` or `=`, and may end in a period.
 const FREE_TEXT: [&str; 5] = ["b", "file", "course", "label", "from"];

@@ -60,8 +60,8 @@ impl ReadyLab {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::link::route::Route;
     use crate::session::opening::open::open_scenario;
-    use crate::site::link::route::Route;
 
     #[test]
     fn every_ready_lab_has_three_servers_and_a_service_has_elected_a_leader() {
