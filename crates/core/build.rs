@@ -93,7 +93,6 @@ fn main() {
          /// The titles of its parts and the words that people ask with, in the same order.\n\
          pub static ASKED: &[&str] = &[{asked}];\n\
          /// The id of each translated lesson, with the tag of each of its languages.\n\
-         #[doc(hidden)]\n\
          pub static TRANSLATED: &[(&str, &str)] = &{translated:?};\n\
          /// Every term that a lesson explains, by name.\n\
          pub static TERMS: &[(&str, &str)] = &{terms:?};\n\

@@ -26,10 +26,8 @@ pub fn list(lessons: &[Lesson]) -> String {
     let protocols = Vec::from_iter(lessons.iter().map(protocol));
     format!(
         "/// All challenges, in the order in which each lab lists them.\n\
-         #[doc(hidden)]\n\
          pub static CHALLENGES: &[Challenge] = &[{challenges}];\n\
          /// The protocols that have challenges. A lab's first download has only this short list.\n\
-         #[doc(hidden)]\n\
          pub static WITH_CHALLENGES: &[&str] = &{protocols:?};\n"
     )
 }

@@ -232,11 +232,11 @@ fn settings() -> impl Strategy<Value = Statement> {
         (proptest::sample::select(&AnnotationKind::ALL), free_text()).prop_map(|(kind, text)| {
             match kind {
                 AnnotationKind::About => Statement::Annotation(kind, "entry 3".to_string()),
-                AnnotationKind::Detour | AnnotationKind::Invite => {
-                    Statement::Annotation(kind, String::new())
+                AnnotationKind::Detour => Statement::Annotation(kind, String::new()),
+                // These depend on the other lines, so other tests read them back.
+                _ if kind.is_drawing() || kind == AnnotationKind::Invite => {
+                    Statement::Annotation(AnnotationKind::Note, text)
                 }
-                // These depend on the other lines, so `session::drawing` reads them back.
-                _ if kind.is_drawing() => Statement::Annotation(AnnotationKind::Note, text),
                 _ => Statement::Annotation(kind, text),
             }
         }),
