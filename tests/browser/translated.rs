@@ -24,7 +24,7 @@ const PAGES: [(&str, &[&str]); 17] = [
     ("#/embed/raft/figure-8", &["[data-do='read next']"; 2]),
     ("#/multi-raft?scenario=losing-a-store&k=9000000", &["[data-do='fleet view ranges']"]),
     ("#/compare/half-finished-write", &["[data-do='view tables']"]),
-    ("#/speed/slow-follower", &["[data-do='sheet share']"]),
+    ("#/speed/slow-follower", &[".figure .grow + .btn"]),
     ("#/find/adversary?k=30", &["[data-do=step]"; 2]),
     ("#/practice/raft-election?seed=7", &["[type=submit]", "#part-0 label"]),
     ("#/write/fix-raft/3?k=3", &["[data-do=step]"; 2]),
@@ -47,6 +47,13 @@ impl Page {
         self.open("#/learn").await?;
         self.evaluate("localStorage.clear()").await?;
         self.open(address).await?;
+        self.come_to_rest().await
+    }
+
+    /// Waits for downloads and workers too, because the text changes until they have finished.
+    async fn come_to_rest(&self) -> WebDriverResult<()> {
+        self.settle().await?;
+        self.until("rest", "!document.querySelector('[aria-busy=true], .figure.running')").await?;
         self.settle().await
     }
 }
@@ -63,7 +70,7 @@ fn a_translated_page_is_never_stale_and_is_translated_again_after_each_change() 
             page.open_afresh(address).await?;
             for button in *buttons {
                 page.press(button).await?;
-                page.settle().await?;
+                page.come_to_rest().await?;
                 expected.push(page.evaluate(&format!("return {TEXT}")).await?.convert()?);
             }
 
