@@ -1,4 +1,4 @@
-//! Pictures as values: a scene becomes a list of keyed shapes, which the page mounts and [`svg`] writes as text.
+//! Pictures as values: a scene becomes a list of keyed shapes, which the page mounts and `svg` writes as text.
 //!
 //! This module does not use the browser. Shapes are plain, comparable data, so the page can skip those that have not
 //! changed since the last picture. Lengths are integers in tenths of a pixel, so a scene gives the same picture on every

@@ -1,7 +1,7 @@
 //! The lab's reducer. An action changes the run, the displayed clock or the view options.
 //!
-//! Each part of the state has one owner: [`run`] owns the session and its view model, [`playback`] the displayed clock,
-//! [`view_options`] the display options, and [`sharing`] links, files, branches and search. [`input`] reads all of them to
+//! Each part of the state has one owner: `run` owns the session and its view model, `playback` the displayed clock,
+//! `view_options` the display options, and [`sharing`] links, files, branches and search. `input` reads all of them to
 //! interpret a click or a key, but changes none.
 
 pub(super) mod ask;

@@ -1,7 +1,7 @@
 //! Recipes: client programs that build locks and elections from a service's primitives.
 //!
 //! This module has the parts that all services share: the commands, a client's belief, the [`resource`] that a lock
-//! protects, and the [`observer`] that checks beliefs against the service. Each service defines its recipes' requests.
+//! protects, and the `observer` that checks beliefs against the service. Each service defines its recipes' requests.
 
 pub(crate) mod observer;
 pub mod resource;

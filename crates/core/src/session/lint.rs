@@ -274,7 +274,7 @@ fn find_all<'c>(condition: &'c Condition, test: &dyn Fn(&str) -> bool) -> Option
     }
 }
 
-/// Like [`MultiRaftSession::run_within`], and also returns the scenario's warnings.
+/// Like `MultiRaftSession::run_within`, and also returns the scenario's warnings.
 pub fn run_multi_raft(
     text: &str,
     watched: Option<RangeId>,

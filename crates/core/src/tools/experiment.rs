@@ -8,7 +8,7 @@
 //! curve 2*disk + rtt
 //! ```
 //!
-//! Each [`run`] is an ordinary history, which a lab can open. The formula can read the run's settings, but not its events.
+//! Each `run` is an ordinary history, which a lab can open. The formula can read the run's settings, but not its events.
 //! Floating-point numbers are only added, multiplied and divided, which gives the same result on every machine.
 //! `docs/experiments.md` describes the language.
 
