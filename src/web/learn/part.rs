@@ -221,7 +221,7 @@ impl LessonPart {
 
     /// From the reader's first move on, this visit's work takes the place of the earlier work.
     fn claim_work(&self) {
-        self.page.keeper.iter().for_each(|keeper| keeper.claim());
+        self.page.keeper.iter().for_each(|keeper| keeper.supersede());
     }
 
     /// Goes to the next or the previous part.

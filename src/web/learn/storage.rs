@@ -39,7 +39,7 @@ pub fn remembering(mut page: Page, (lesson, source, part): &PartOf, query: &str)
         is_claimed: Query::parse(query).get(RESUME).is_some().into(),
         saved: RefCell::default(),
         place,
-        earlier,
+        earlier: RefCell::new(earlier),
     }));
     page
 }
@@ -66,7 +66,7 @@ struct OpenPart {
     course: LessonSource,
     place: LastPart,
     /// The work that the part had when it was opened.
-    earlier: Option<Entry>,
+    earlier: RefCell<Option<Entry>>,
     is_claimed: Cell<bool>,
     /// The work as this page saved it last.
     saved: RefCell<String>,
@@ -88,13 +88,20 @@ impl Keeper for OpenPart {
         self.is_claimed.set(true);
     }
 
+    fn supersede(&self) {
+        // A run that comes back from the lab has work before the page resumes, and the earlier work must not replace it.
+        if !self.is_claimed.replace(true) {
+            self.earlier.take();
+        }
+    }
+
     fn unclaimed_age(&self) -> Option<u64> {
-        let earlier = self.earlier.as_ref().filter(|_| !self.is_claimed.get())?;
-        Some(saved_work().now.saturating_sub(earlier.time))
+        let time = self.earlier.borrow().as_ref().filter(|_| !self.is_claimed.get())?.time;
+        Some(saved_work().now.saturating_sub(time))
     }
 
     fn earlier_work(&self) -> Option<String> {
-        Some(self.earlier.as_ref().filter(|_| self.is_claimed.get())?.text.clone())
+        Some(self.earlier.borrow().as_ref().filter(|_| self.is_claimed.get())?.text.clone())
     }
 
     fn save(&self, work: &str, is_active: bool) {

@@ -96,6 +96,9 @@ pub trait Keeper {
     /// Makes the earlier work this visit's own. Until then, it is neither handed out nor overwritten.
     fn claim(&self);
 
+    /// Lets this visit's work take the place of the earlier work, unless that has been claimed.
+    fn supersede(&self);
+
     /// The age in milliseconds of the earlier work, if there is some and it is not claimed.
     fn unclaimed_age(&self) -> Option<u64>;
 
