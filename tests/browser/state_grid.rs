@@ -33,7 +33,7 @@ fn a_state_is_typed_corrected_and_started_from() {
 }
 
 #[test]
-fn an_impossible_state_gets_a_warning_and_the_blame() {
+fn an_impossible_state_is_rejected_at_its_row() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.open("#/lab/raft").await?;
@@ -50,9 +50,7 @@ fn an_impossible_state_gets_a_warning_and_the_blame() {
         }
         page.press_button("Remove empty nodes").await?;
         page.press_button("Start from this state").await?;
-        page.sees(".impossible-start", "only S1 can have reached term 2").await?;
-
-        page.press_button("Who can win the next election?").await?;
-        page.sees(".answer", "The cause is the impossible starting state").await
+        page.sees(".state-wrong", "only S1 can have reached term 2").await?;
+        page.sees(".crumb", "Raft, 5 nodes").await
     });
 }
