@@ -47,7 +47,15 @@ const SESSION_LAYERS: Layers = &[
 const FOLDER_LAYERS: &[(&str, Layers)] = &[
     (
         "picture/",
-        &[&["markup", "parts"], &["marks"], &["layouts"], &["stills"], &["charts", "test_support"]],
+        &[
+            &["spec"],
+            &["shown"],
+            &["markup", "parts"],
+            &["marks"],
+            &["layouts"],
+            &["stills"],
+            &["charts", "test_support"],
+        ],
     ),
     ("web/lab/", &[&["state"], &["view"], &["live"], &["tools"], &["page"], &["embedded"]]),
     (

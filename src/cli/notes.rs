@@ -2,8 +2,8 @@
 
 use super::output::warn;
 use quorarium_core::picture::Frame;
-use quorarium_core::picture::layouts::description::Description;
 use quorarium_core::picture::layouts::{invitation, plain, space_time};
+use quorarium_core::picture::spec::PictureSpec;
 use quorarium_core::scenario::drawing::PictureKind;
 use quorarium_core::session::Session;
 
@@ -20,7 +20,7 @@ pub fn on_layout(name: &str, session: &mut Session, width: u32) {
         return;
     }
     let reason = |session: &Session| {
-        let description = Description::of_step(session);
+        let description = PictureSpec::of_step(session);
         match description.kind {
             PictureKind::Plain => {
                 let scene = description.assemble(session, session.scene()).scene;
@@ -49,7 +49,7 @@ pub fn on_layout(name: &str, session: &mut Session, width: u32) {
 pub fn on_invitations(name: &str, session: &mut Session) {
     let of_stop = |session: &Session| {
         let invited = session.invited_move()?;
-        Some(invitation::notes(&invited, &Description::of_step(session), session))
+        Some(invitation::notes(&invited, &PictureSpec::of_step(session), session))
     };
 
     let mut steps = Vec::from_iter(session.stops().iter().map(|stop| stop.step));

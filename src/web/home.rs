@@ -53,8 +53,8 @@ impl StartCluster {
 
         let mut lab = LiveLab::new(remote, state);
         lab.appearance.beside = Beside::Writes;
-        lab.appearance.emphasis =
-            quorarium_core::site::start_cluster::emphasis(&lab.state.run.shown.scene);
+        // The page does not explain terms.
+        lab.appearance.base.hides_epochs = true;
         if should_play {
             lab.apply(UiAction::TogglePlay)?;
         }

@@ -5,6 +5,7 @@ use quorarium_core::picture::layouts::{stage, timeline};
 use quorarium_core::picture::markup::svg;
 use quorarium_core::picture::parts::layout::Beside;
 use quorarium_core::picture::parts::viewpoint::{Seen, StageParams};
+use quorarium_core::picture::shown::ShownScene;
 use quorarium_core::picture::{Form, Frame, Shape};
 use quorarium_core::scenario::presets;
 use quorarium_core::session::Session;
@@ -57,8 +58,8 @@ fn elements(shapes: &[Shape]) -> Vec<String> {
 
 /// The pictures of a session in the sizes that they have on the page: the stage, what the nodes have, the timeline.
 fn drawn_here(session: &Session, [on, beside, below]: [Frame; 3]) -> [Vec<String>; 3] {
-    let (mut scene, before) = (session.scene(), session.previous_scene());
-    scene.extras.has_dials = !session.world().protocol().profile().dials.is_empty();
+    let (mut scene, before) = (session.shown_scene(), session.previous_scene().map(ShownScene::of));
+    scene.spec.has_dials = !session.world().protocol().profile().dials.is_empty();
     let stage = stage::of(&scene);
     let look = StageParams { frame: on, clock: scene.now, selected: None, beside: Beside::All };
     let seen = Seen { selected: None, before: before.as_ref() };

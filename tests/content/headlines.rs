@@ -3,6 +3,7 @@
 use quorarium_core::catalog;
 use quorarium_core::lesson::compile;
 use quorarium_core::lesson::player::{LessonPlayer, Pending};
+use quorarium_core::picture::shown::ShownScene;
 use quorarium_core::scenario::presets::{PRESETS, named};
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::open;
@@ -167,7 +168,10 @@ fn the_phases_are_those_of_the_leader_that_the_headline_names() {
     session.seek(36);
     let scene = session.scene();
     assert_eq!(scene.headline, "B is elected, and waits for followers.");
-    assert_eq!(scene.hub().map(|place| &*scene.nodes[place].name), Some("B"));
+    assert_eq!(
+        ShownScene::of(scene.clone()).hub().map(|place| &*scene.nodes[place].name),
+        Some("B")
+    );
 }
 
 #[test]

@@ -102,7 +102,7 @@ fn lies_survive_an_export_and_are_undone_by_rewinding() {
 #[test]
 fn the_picture_marks_the_liar_and_only_the_changed_message() {
     let session = run(&lying_leader("change A->B command=x=9"));
-    let scene = session.scene();
+    let scene = session.shown_scene();
     let frame = Frame { width: 1_056, height: 440 };
     let look = StageParams { frame, clock: scene.now, selected: None, beside: Beside::All };
     let shapes = stage::of(&scene).picture(&scene, Seen::default(), look);

@@ -4,7 +4,7 @@ use quorarium_core::picture::layouts::stage;
 use quorarium_core::session::opening::open::open_scenario;
 
 fn described(text: &str) -> String {
-    let scene = open_scenario(text).unwrap().session.scene();
+    let scene = open_scenario(text).unwrap().session.shown_scene();
     (stage::of(&scene).describe)(&scene)
 }
 

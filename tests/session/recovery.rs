@@ -293,7 +293,7 @@ fn random_line(noise: &mut Noise, has_kubernetes: bool) -> String {
 }
 
 fn draw(session: &Session) {
-    let scene = session.scene();
+    let scene = session.shown_scene();
     let frame = Frame { width: 1200, height: 600 };
     let look = StageParams { frame, clock: scene.now, selected: None, beside: Beside::All };
     assert!(!stage::of(&scene).picture(&scene, Seen::default(), look).is_empty());

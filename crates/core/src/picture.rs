@@ -1,4 +1,5 @@
-//! Pictures as values: a scene becomes a list of keyed shapes, which the page mounts and `svg` writes as text.
+//! Pictures as values: a scene and a [`spec::PictureSpec`] become a list of keyed shapes, which the page mounts and `svg` writes
+//! as text.
 //!
 //! This module does not use the browser. Shapes are plain, comparable data, so the page can skip those that have not
 //! changed since the last picture. Lengths are integers in tenths of a pixel, so a scene gives the same picture on every
@@ -24,6 +25,8 @@ pub mod layouts;
 pub mod marks;
 pub mod markup;
 pub mod parts;
+pub mod shown;
+pub mod spec;
 pub mod stills;
 #[cfg(test)]
 pub(crate) mod test_support;

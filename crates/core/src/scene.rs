@@ -2,21 +2,19 @@
 //!
 //! A scene includes what no node knows: the sides of a partition, which entries the cluster has committed, and consequences such as
 //! a stale read. The world records these outcomes, so they are the same after a seek.
+//!
+//! Nothing changes a scene once it is made. What a picture should draw of it is in a `PictureSpec`.
 
 mod activity;
-pub(crate) mod configurations;
 pub mod consequences;
 pub(crate) mod decided;
-mod extras;
+pub(crate) mod extras;
 mod falsified;
 pub(crate) mod flow;
-mod moment;
+pub(crate) mod moment;
 mod older_ballots;
 pub mod partition;
 pub(crate) mod picture_choice;
-pub mod plain_contents;
-pub(crate) mod plain_settings;
-pub(crate) mod reserved;
 pub mod rule_titles;
 pub mod space_time;
 pub(crate) mod subject;
@@ -37,7 +35,7 @@ use quorarium_engine::protocol::epoch::Epoch;
 use quorarium_engine::protocol::fact::fill;
 use quorarium_engine::protocol::headline::Count;
 use quorarium_engine::protocol::inspect::{
-    BallotRow, Glyph, MemberGroup, MembersView, NodeView, PhaseView, Vocabulary,
+    BallotRow, Glyph, MemberGroup, MembersView, NodeView, Vocabulary,
 };
 use quorarium_engine::protocol::leadership::Leadership;
 use quorarium_engine::protocol::options::OptionValue;
@@ -109,7 +107,7 @@ pub struct Scene {
     pub speed: Option<String>,
     /// What the headline counts.
     pub count: Option<Count>,
-    /// The other counts, and the optional parts of the picture.
+    /// The other counts, and what else only some pictures need.
     pub extras: Extras,
     /// The configuration that the leader uses, or a candidate if there is no leader. It is set only if the membership
     /// changes.
@@ -212,21 +210,12 @@ impl Scene {
         parts
     }
 
-    /// The node that drives the protocol's phases, or tries to. If there are several, this prefers the node that the
-    /// headline's count is about, then an established leader, then the highest epoch.
-    pub fn hub(&self) -> Option<usize> {
-        let counts = self.count.as_ref().and_then(|count| count.hub).map(NodeId::index);
-        let leads = self.nodes.iter().enumerate().filter_map(|(place, node)| {
-            let view = node.view.as_ref().filter(|it| node.up && !it.phases.is_empty())?;
-            Some((counts == Some(place), view.leads, view.epoch, place))
-        });
-        leads.max().map(|(.., place)| place)
-    }
-
-    /// The phases of the [`hub`](Self::hub), in order. The list is empty if there is no hub.
-    pub fn phases(&self) -> &[PhaseView] {
-        let hub = self.hub().and_then(|hub| self.nodes[hub].view.as_ref());
-        hub.map_or(&[], |view| &view.phases)
+    /// True if the nodes store values without a log, and one of them has stored one.
+    pub(crate) fn has_stored_value(&self) -> bool {
+        let mut views = self.nodes.iter().filter_map(|node| node.latest_view());
+        !self.has_log
+            && self.picture != LabPicture::Ballots
+            && views.any(|view| !view.log.is_empty())
     }
 
     /// The label of the button that sends a request to this cluster.
@@ -487,9 +476,7 @@ pub(crate) fn scene_with(
     let extras =
         Extras::of(world, &nodes, quorum_size(&leadership, &consequences.rules_off), window);
     let older_ballots = older_ballots::of(world, &nodes, &ballots, lower_ballots);
-    let index = consequences.overwritten_index();
-    let extras =
-        Extras { index, older_ballots, palette, deciding_step: news.deciding_step(), ..extras };
+    let extras = Extras { older_ballots, palette, deciding_step: news.deciding_step(), ..extras };
     let moment = MomentScene::of(world, &news);
     let (says, claim) = (news.says, news.facts);
     let count = claim.count.map(|count| match &moment {

@@ -67,7 +67,8 @@ pub fn stagebox(state: &LabState, has_console: bool) -> String {
 
 /// The service's data above the console, as it is next to a laptop's stage.
 fn service_data(state: &LabState) -> String {
-    let Some((shapes, frame)) = stage::above_console(&state.run.shown.scene, None, 438) else {
+    let Some((shapes, frame)) = stage::above_console(&state.run.session().shown_scene(), None, 438)
+    else {
         return String::new();
     };
     let shapes: Vec<Shape> = shapes.into_iter().filter_map(Shape::inert).collect();

@@ -76,7 +76,7 @@ fn of_cluster(lesson: &Rc<Lesson>) -> Result<FirstStop, PlayError> {
     let Still { sizes, scene, label, .. } = Still::of(&session, reading.shown());
     let label = escaped(&label);
     Ok(FirstStop {
-        headline: scene.headline,
+        headline: scene.headline.clone(),
         class: session.protocol().to_string() + &reading.shown().classes(),
         stages: sizes.map(|svg| {
             format!("<div class=\"stage\" role=\"img\" aria-label=\"{label}\">{svg}</div>")

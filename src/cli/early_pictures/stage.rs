@@ -2,14 +2,16 @@
 //! between them.
 
 use quorarium::web::lab::state::LabState;
-use quorarium_core::picture::layouts::description::{Assembled, Description};
+use quorarium_core::picture::layouts::assembly::Assembled;
 use quorarium_core::picture::layouts::stage;
 use quorarium_core::picture::markup::svg;
 use quorarium_core::picture::parts::layout::Beside;
 use quorarium_core::picture::parts::viewpoint::{Seen, StageParams};
+use quorarium_core::picture::spec::PictureSpec;
 use quorarium_core::picture::{Form, Frame, Shape};
 use quorarium_core::scene::Scene;
 use quorarium_core::text::escaped;
+use std::rc::Rc;
 
 /// The sizes in which a stage is drawn. Interpolation is exact where the layout is linear, so the inner values are the sizes
 /// at which the nodes stop moving apart. Two adjacent widths enclose a step at which the layout changes.
@@ -22,11 +24,11 @@ pub struct Grid {
 /// The contents of the `svg` element, by width and then by height. A phone has its console below the stage, and not beside it.
 pub fn draw(state: &LabState, grid: &Grid, is_beside_console: bool) -> Vec<Vec<String>> {
     let shown = &state.run.shown;
-    let mut picture = Description::default();
-    picture.emphasis.has_dials = !state.run.session().world().protocol().profile().dials.is_empty();
-    let assemble = |scene: &Scene| picture.assemble(state.run.session(), scene.clone());
-    let Assembled { scene, painter, .. } = assemble(&shown.scene);
-    let before = shown.before.as_deref().map(|before| assemble(before).scene);
+    let mut picture = PictureSpec::default();
+    picture.has_dials = !state.run.session().world().protocol().profile().dials.is_empty();
+    let assemble = |scene: &Rc<Scene>| picture.assemble(state.run.session(), scene.clone());
+    let Assembled { scene, painter } = assemble(&shown.scene);
+    let before = shown.before.as_ref().map(|before| assemble(before).scene);
     let stage = if is_beside_console { stage::beside_console(&scene) } else { painter.stage };
 
     let draw = |frame| {

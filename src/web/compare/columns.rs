@@ -8,6 +8,7 @@ use quorarium_core::picture::Frame;
 use quorarium_core::picture::layouts::stage;
 use quorarium_core::picture::parts::layout::Beside;
 use quorarium_core::picture::parts::viewpoint::StageParams;
+use quorarium_core::picture::shown::ShownScene;
 use quorarium_core::scene::{NodeScene, Scene};
 use quorarium_core::tools::compare::answer::{Finding, finding};
 use quorarium_core::tools::compare::report::{milliseconds, status};
@@ -54,7 +55,7 @@ impl Column {
         (at, is_running): (Micros, bool),
         room: Room,
     ) -> Column {
-        let (session, scene) = (&run.session, run.session.scene());
+        let (session, scene) = (&run.session, run.session.shown_scene());
         let watched = comparison.watched.as_deref().unwrap_or_default();
         let names = scene.names();
         let leaders = band_words(comparison, run);
@@ -93,7 +94,7 @@ fn epoch(scene: &Scene) -> Epoch {
     leading.or(views().map(|view| view.epoch).max()).unwrap_or_default()
 }
 
-fn stage_words(scene: &Scene, protocol: &str) -> String {
+fn stage_words(scene: &ShownScene, protocol: &str) -> String {
     let role = |node: &NodeScene| {
         let role = node.view.as_ref().map_or(tr!("crashed"), |view| lookup(view.role));
         format!("{} {role}", node.name)

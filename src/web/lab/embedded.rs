@@ -33,7 +33,7 @@ pub fn page(page: &Page, protocol: &str, query: &str) -> Html {
             if remote.page.embedding().is_some_and(|it| !it.options.has(Panel::Logs)) {
                 page.lab.appearance.beside = Beside::Nothing;
             }
-            page.lab.appearance.emphasis.is_on_slide =
+            page.lab.appearance.base.is_on_slide =
                 remote.page.embedding().is_some_and(|it| it.is_on_slide());
             page.lab.state.hands_on.for_studio = location::is_recorded().then(Vec::new);
             Box::new(EmbeddedLab { page, reported: None })
@@ -70,7 +70,7 @@ impl Playable for EmbeddedLab {
 
     fn class(&self) -> String {
         self.page.lab_class()
-            + if self.page.lab.appearance.emphasis.is_on_slide { " on-slide" } else { "" }
+            + if self.page.lab.appearance.base.is_on_slide { " on-slide" } else { "" }
     }
 
     fn view(&self) -> Html {

@@ -35,7 +35,7 @@ use gloo_events::EventListener;
 use gloo_timers::future::TimeoutFuture;
 use parts::LabParts;
 use quorarium_core::link::{Query, View};
-use quorarium_core::picture::layouts::description::Description;
+use quorarium_core::picture::spec::PictureSpec;
 use quorarium_core::site::chunks::has_scenarios;
 use quorarium_engine::translation::{lookup, tr};
 use std::rc::Rc;
@@ -227,29 +227,29 @@ impl LiveLab {
     }
 
     /// The page's or the scenario's choice of a picture. It is `None` while the code for that is being downloaded.
-    fn chosen_picture(&mut self) -> Option<Description> {
+    fn chosen_picture(&mut self) -> Option<PictureSpec> {
         if self.appearance.picture.is_some() {
             return self.appearance.picture.clone();
         }
 
         let subject =
             self.handle.loaded(links::CODE).and_then(|code| (code.reader.subject)(&self.state));
-        let mut emphasis = self.appearance.emphasis.clone();
-        emphasis.subject = emphasis.subject.take().or(subject);
+        let mut base = self.appearance.base.clone();
+        base.subject = base.subject.or(subject);
         if self.state.run.session().chooses_picture() {
             if let Some(describe) = self.handle.load(authored::CODE) {
-                return Some(describe(&mut self.state, emphasis));
+                return Some(describe(&mut self.state, base));
             }
             // After a failed download, the full picture is better than none.
             if !self.handle.has_failed(authored::CODE) {
                 return None;
             }
         }
-        Some(Description::full(emphasis))
+        Some(base)
     }
 
     /// False while a picture's subject is being downloaded. After a failed download, the picture has the logs instead.
-    fn can_draw(&self, picture: &Description) -> bool {
+    fn can_draw(&self, picture: &PictureSpec) -> bool {
         !picture.has_subject()
             || self.handle.load(SUBJECTS).is_some()
             || self.handle.has_failed(SUBJECTS)
@@ -310,7 +310,7 @@ impl Playable for LiveLab {
 
     fn root(&self) -> Root {
         let (state, options) = (&self.state, &self.state.view_options);
-        let alarm = (!self.drawing.chosen.emphasis.hides_violations).then(|| state.run.alarm());
+        let alarm = (!self.drawing.chosen.hides_violations).then(|| state.run.alarm());
         let announcements = html! {
             <>
                 <p class="sr" role="status" id="narration">{ state.spoken() }</p>

@@ -46,6 +46,7 @@ use quorarium_core::link::View;
 use quorarium_core::picture::layouts::plain::renamed;
 use quorarium_core::picture::layouts::space_time::Arrangement;
 use quorarium_core::picture::parts::target::Target;
+use quorarium_core::picture::shown::ShownScene;
 use quorarium_core::scenario::section::SectionKind;
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::scene::Scene;
@@ -101,7 +102,7 @@ pub struct LabState {
     pub(super) inquiry: Inquiry,
     /// How the nodes of a plain picture look, for the headline.
     #[cfg(target_arch = "wasm32")]
-    pub(crate) node_marks: Vec<quorarium_core::scene::plain_contents::NodeMark>,
+    pub(crate) node_marks: Vec<quorarium_core::picture::shown::contents::NodeMark>,
     /// Set from the opening of a lab without a run until the reader's first action.
     fresh: Option<fresh::Fresh>,
     /// The actions that wait for the parser, which the page downloads later.
@@ -195,7 +196,7 @@ impl LabState {
     /// True if the token or the card of this message stands for other messages too.
     pub(crate) fn is_stack(&self, message: u64) -> bool {
         let selected = self.view_options.selected.and_then(Target::message);
-        self.playback.drawn(selected).is_stack(self.on_stage().0, message)
+        self.playback.drawn(selected).is_stack(&ShownScene::of(self.on_stage().0.clone()), message)
     }
 
     /// The layout of the space-time view.

@@ -4,8 +4,8 @@ use crate::web::browser::lazy::load_protocols;
 use crate::web::widgets::svg::image;
 use gloo_timers::future::TimeoutFuture;
 use quorarium_core::picture::Frame;
-use quorarium_core::picture::layouts::description::Description;
 use quorarium_core::picture::parts::layout::Beside;
+use quorarium_core::picture::spec::PictureSpec;
 use quorarium_core::scenario::presets::Preset;
 use quorarium_core::session::opening::open::open_scenario;
 use yew::Html;
@@ -23,8 +23,8 @@ pub async fn thumbnail(preset: &Preset) -> Option<Html> {
     session.seek(stops.get(stops.len() * 2 / 3)?.step);
 
     let _names = session.use_display_names();
-    let mut description = Description::of_step(&session).of_cluster();
-    description.emphasis.is_on_slide = true;
+    let mut description = PictureSpec::of_step(&session).of_cluster();
+    description.is_on_slide = true;
     let picture = description.assemble(&session, session.scene());
     let frame = picture.frame_for(FRAME);
     Some(image(picture.shapes(frame, Beside::All, None), frame, preset.title()))

@@ -23,15 +23,12 @@ fn open(number: usize) -> Reader<Session> {
 }
 
 fn kind(reader: &Reader<Session>) -> PictureKind {
-    reader.reading.shown().description(&reader.run).kind
+    reader.reading.shown().picture_spec(&reader.run).kind
 }
 
 /// True if the picture draws each node's state machine.
 fn shows_values(reader: &Reader<Session>) -> bool {
-    let emphasis = reader.reading.shown().description(&reader.run).emphasis;
-    let mut scene = reader.run.scene();
-    emphasis.apply(&mut scene);
-    scene.extras.values == Some(true)
+    reader.reading.shown().picture_spec(&reader.run).has_values
 }
 
 #[test]

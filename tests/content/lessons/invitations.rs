@@ -6,8 +6,8 @@ use quorarium_core::lesson::compile::read;
 use quorarium_core::lesson::passage::Kind;
 use quorarium_core::lesson::player::{LessonPlayer, perform};
 use quorarium_core::lesson::reading::Reading;
-use quorarium_core::picture::layouts::description::Description;
 use quorarium_core::picture::layouts::invitation::{is_on_links, notes};
+use quorarium_core::picture::spec::PictureSpec;
 use quorarium_core::scenario::parse::{parse, parse_statement};
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::open::open_scenario;
@@ -128,7 +128,7 @@ fn any_offers_the_same_action_to_the_others_that_can_do_it() {
         let others = Vec::from_iter(invited.others.iter().map(|other| &*other.statement));
         assert_eq!(others.join(", "), expected);
 
-        let notes = notes(&invited, &Description::of_step(&session), &session);
+        let notes = notes(&invited, &PictureSpec::of_step(&session), &session);
         assert_eq!(notes.iter().any(|note| note.contains("remove `any`")), others.is_empty());
     }
 }
@@ -146,7 +146,7 @@ fn a_cut_that_no_line_can_show_has_its_tag_on_a_node() {
     for (set_up, action, is_any, has_line) in cases {
         let (session, mut invited) = inviting(set_up, action);
         invited.others.retain(|_| is_any);
-        let picture = Description::of_step(&session);
+        let picture = PictureSpec::of_step(&session);
         assert_eq!(is_on_links(&invited, &picture, session.world()), has_line, "{action}");
     }
 }

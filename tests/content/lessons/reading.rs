@@ -10,7 +10,7 @@ use quorarium_core::lesson::prose::Prose;
 use quorarium_core::lesson::reading::{Heading, Reading, Run};
 use quorarium_core::lesson::{Block, Lesson, overview};
 use quorarium_core::link::Query;
-use quorarium_core::picture::layouts::description::Assembled;
+use quorarium_core::picture::layouts::assembly::Assembled;
 use quorarium_core::picture::parts::target::Target;
 use quorarium_core::session::Session;
 use quorarium_core::session::pacing::watching;
@@ -153,10 +153,10 @@ fn a_label_replaces_a_role_from_its_step_to_the_end_of_the_argument() {
     for _ in 0..4 {
         reader.go_on();
         let Reader { reading, run } = &reader;
-        let mut picture = reading.shown().description(run);
-        picture.label(reading.labels(run));
+        let mut picture = reading.shown().picture_spec(run);
+        picture.labels = reading.labels(run);
 
-        let Assembled { scene, painter, .. } = picture.assemble(run, run.scene());
+        let Assembled { scene, painter } = picture.assemble(run, run.scene());
         is_drawn.push((painter.stage.describe)(&scene).contains("B, follower, the heir"));
     }
     assert_eq!(is_drawn, [false, true, true, false]);

@@ -142,8 +142,8 @@ fn a_lesson_draws_the_logs_of_its_plain_pictures_in_one_way() {
             // Multi-Raft draws no logs.
             let Some(session) = run.as_session() else { return };
             let player = reading.shown();
-            let picture = player.description(session);
-            if picture.is_plain() && !player.shows_diagram() && !player.shows_latency() {
+            let picture = player.picture_spec(session);
+            if picture.is_plain && !player.shows_diagram() && !player.shows_latency() {
                 let scene = picture.assemble(session, session.scene()).scene;
                 let notation = NOTATION.map(|part| scene.shows(part));
 
@@ -165,7 +165,7 @@ fn a_review_question_has_the_picture_that_most_of_its_lesson_has() {
             return lesson.style(part).has_plain_picture;
         }
         let (player, session) = LessonPlayer::enter(Rc::new(lesson.clone()), part).unwrap();
-        player.description(&session).is_plain()
+        player.picture_spec(&session).is_plain
     };
 
     let mut wrong = BTreeSet::new();

@@ -48,7 +48,7 @@ fn find(shapes: &[Shape], name: &str) -> Option<(i32, i32)> {
 #[test]
 fn the_picture_of_the_lab_is_up_to_date() {
     let file = "tests/data/manual-picture.scenario";
-    let scene = end_of_scenario(&read(file), file).unwrap().scene();
+    let scene = end_of_scenario(&read(file), file).unwrap().shown_scene();
     let params =
         StageParams { frame: STAGE, clock: scene.now, selected: None, beside: Beside::All };
     let mut parts = stage::of(&scene).picture(&scene, Seen::default(), params);

@@ -10,10 +10,10 @@ use quorarium_core::lesson::compile::read;
 use quorarium_core::lesson::player::{ShownBlock, perform};
 use quorarium_core::lesson::prose::plain;
 use quorarium_core::lesson::{Block, Lesson};
-use quorarium_core::picture::layouts::description::Description;
 use quorarium_core::picture::layouts::plain::renamed;
 use quorarium_core::picture::parts::layout::Beside;
 use quorarium_core::picture::parts::target::Target;
+use quorarium_core::picture::spec::PictureSpec;
 use quorarium_core::picture::stills::still;
 use quorarium_core::picture::{Form, Frame, Shape};
 use quorarium_core::scenario::picture_parts::PicturePart;
@@ -52,12 +52,12 @@ fn named_in(text: &str) -> Vec<u64> {
 
 /// The indexes above the logs, each with the middle of its column.
 fn columns(
-    mut picture: Description,
+    mut picture: PictureSpec,
     session: &Session,
     (room, is_on_slide): (Frame, bool),
     fonts: &Fonts,
 ) -> Vec<(u64, i32)> {
-    picture.emphasis.is_on_slide = is_on_slide;
+    picture.is_on_slide = is_on_slide;
     let picture = picture.of_cluster().assemble(session, session.scene());
     let texts = fonts.texts(&picture.shapes(picture.frame_for(room), Beside::All, None), "stage");
     let heading = texts.iter().filter(|text| text.owner == "indexes");
@@ -70,7 +70,7 @@ fn columns(
 
 /// The indexes of the entries in a full picture.
 fn entries(
-    mut picture: Description,
+    mut picture: PictureSpec,
     session: &Session,
     (room, is_on_slide): (Frame, bool),
 ) -> Vec<u64> {
@@ -84,7 +84,7 @@ fn entries(
         }
     }
 
-    picture.emphasis.is_on_slide = is_on_slide;
+    picture.is_on_slide = is_on_slide;
     let (picture, mut indexes) = (picture.assemble(session, session.scene()), BTreeSet::new());
     gather(&picture.shapes(picture.frame_for(room), Beside::All, None), &mut indexes);
     indexes.into_iter().collect()
@@ -93,7 +93,7 @@ fn entries(
 /// Counts the slots that a caption names, and describes those that some stage lacks.
 fn check(
     caption: &str,
-    picture: &Description,
+    picture: &PictureSpec,
     session: &Session,
     fonts: &Fonts,
     missing: &mut Vec<String>,
@@ -112,13 +112,13 @@ fn check(
     }
 
     for stage in STAGES {
-        let shown = match picture.is_plain() {
+        let shown = match picture.is_plain {
             true => Vec::from_iter(
                 columns(picture.clone(), session, stage, fonts).into_iter().map(|(index, _)| index),
             ),
             false => entries(picture.clone(), session, stage),
         };
-        let has_entries = picture.is_plain() || !shown.is_empty();
+        let has_entries = picture.is_plain || !shown.is_empty();
         if has_entries && !named.iter().all(|index| shown.contains(index)) {
             missing.push(format!("{stage:?} has only {shown:?} for {named:?}: {caption}"));
         }
@@ -127,7 +127,7 @@ fn check(
 }
 
 /// Calls `look` at each caption of a story.
-fn visit_story(text: &str, mut look: impl FnMut(&str, Description, &Session)) {
+fn visit_story(text: &str, mut look: impl FnMut(&str, PictureSpec, &Session)) {
     let mut session = open(text);
     let mut captions = Vec::new();
     for told in session.story("main") {
@@ -139,8 +139,8 @@ fn visit_story(text: &str, mut look: impl FnMut(&str, Description, &Session)) {
 
     for (place, caption) in captions {
         session.perform(&place.statement()).unwrap();
-        let emphasis = Description::of_step(&session).emphasis;
-        look(&caption, Description::of_story(&session, Some(&caption), emphasis), &session);
+        let emphasis = PictureSpec::about(session.subject());
+        look(&caption, PictureSpec::of_story(&session, Some(&caption), emphasis), &session);
     }
 }
 
@@ -180,7 +180,7 @@ fn every_lecture_and_lesson_shows_the_slots_that_its_captions_name() {
                     _ => Vec::new(),
                 });
             let caption = Vec::from_iter(texts.map(plain)).join(" ");
-            in_lessons += check(&caption, &shown.description(run), run, &fonts, &mut missing);
+            in_lessons += check(&caption, &shown.picture_spec(run), run, &fonts, &mut missing);
         });
     }
 
@@ -278,7 +278,7 @@ fn the_names_of_a_lesson_leave_the_article_alone_and_rename_values() {
 
     let sentence = renamed("A partition hides seat←ann.", &run.renamed_words());
     assert_eq!(sentence, "A partition hides seat←Ann.");
-    let drawn = reading.shown().description(&run).assemble(&run, run.scene()).words();
+    let drawn = reading.shown().picture_spec(&run).assemble(&run, run.scene()).words();
     assert!(
         ["Paris", "Metz", "Ben", "seat←Ann"].iter().all(|name| drawn.contains(name)),
         "{drawn}"
@@ -304,15 +304,15 @@ fn no_lesson_shows_the_own_name_of_a_client_that_it_has_renamed() {
         }
 
         visit_lesson(&source.lesson, |Reader { reading, run }| {
-            let picture = reading.shown().description(run);
-            if !picture.is_plain() {
+            let picture = reading.shown().picture_spec(run);
+            if !picture.is_plain {
                 return;
             }
             let _names = run.use_display_names();
             let picture = picture.assemble(run, run.scene());
             let texts = fonts.texts(&picture.shapes(STAGES[2].0, Beside::All, None), "stage");
             let mut shown = Vec::from_iter(texts.into_iter().map(|text| text.text));
-            shown.extend([picture.words(), picture.scene.headline]);
+            shown.extend([picture.words(), picture.scene.headline.clone()]);
 
             for action in ["crash leader", "isolate leader"] {
                 let mut tried = run.copy();

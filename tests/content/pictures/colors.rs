@@ -3,8 +3,8 @@
 use super::walk::Picture;
 use quorarium_core::picture::parts::node::latest_view;
 use quorarium_core::picture::parts::target::Target;
+use quorarium_core::picture::shown::ShownScene;
 use quorarium_core::picture::{Form, Shape};
-use quorarium_core::scene::Scene;
 use quorarium_engine::protocol::epoch::Epoch;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -51,7 +51,7 @@ fn hue_of(shape: &Shape) -> Option<&str> {
 }
 
 /// The epoch of the node, the log entry or the message that a shape shows.
-fn epoch_of(scene: &Scene, shape: &Shape) -> Option<Epoch> {
+fn epoch_of(scene: &ShownScene, shape: &Shape) -> Option<Epoch> {
     let view = |node: usize| latest_view(scene.nodes.get(node)?);
     match shape.owner()? {
         Target::Node(node) => Some(view(node)?.epoch),

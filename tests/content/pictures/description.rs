@@ -73,7 +73,7 @@ fn a_picture_line_chooses_the_parts_and_the_kind_of_a_lesson_s_picture() {
     assert!(has(&texts(&with("picture plain with terms"), 0), "T1"));
 
     let (player, session) = at_end(&with("picture full"), 0);
-    assert_eq!(player.description(&session).kind, PictureKind::Full);
+    assert_eq!(player.picture_spec(&session).kind, PictureKind::Full);
 
     // Without its overview block, the lesson has a column.
     let (before, after) = TWO_SITES.split_once("```overview").unwrap();

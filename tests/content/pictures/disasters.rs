@@ -41,7 +41,7 @@ fn a_hidden_log_is_left_out_only_while_its_server_is_down() {
             assert_eq!(copies, logs, "{action}: {drawn:?}");
 
             // A reader who cannot see the picture is told about the same logs.
-            let words = player.description(&session).assemble(&session, session.scene()).words();
+            let words = player.picture_spec(&session).assemble(&session, session.scene()).words();
             let told = words.split("B, ").nth(1).unwrap().split("C, ").next().unwrap();
             assert_eq!(told.contains("x←1"), logs == 3, "{action}: {words}");
         }

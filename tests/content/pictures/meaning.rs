@@ -9,8 +9,9 @@ use quorarium_core::picture::layouts::stage;
 use quorarium_core::picture::parts::layout::{Beside, Bounds, length};
 use quorarium_core::picture::parts::target::Target;
 use quorarium_core::picture::parts::viewpoint::{Seen, StageParams};
+use quorarium_core::picture::shown::ShownScene;
 use quorarium_core::picture::{Form, Frame, Point, Shape};
-use quorarium_core::scene::{MessageEnd, MessageScene, Scene};
+use quorarium_core::scene::{MessageEnd, MessageScene};
 use quorarium_engine::protocol::profile;
 
 /// The number of points at which a line is examined.
@@ -126,7 +127,7 @@ fn crosses_bent_wall(shapes: &[Shape], one: Point, other: Point) -> bool {
 }
 
 /// What is wrong with the places of the cards and of the clients' lines.
-pub fn misleading(scene: &Scene, shapes: &[Shape]) -> Vec<String> {
+pub fn misleading(scene: &ShownScene, shapes: &[Shape]) -> Vec<String> {
     let mut wrong = Vec::new();
     let deciding = scene.moment.iter().filter_map(|moment| moment.deciding.as_ref());
     for (card, bounds) in cards(shapes) {
@@ -194,7 +195,7 @@ pub fn misleading(scene: &Scene, shapes: &[Shape]) -> Vec<String> {
 }
 
 /// The members of a partitioned cluster that have no line, although neither a wall nor their role explains that.
-pub fn unlinked(scene: &Scene, shapes: &[Shape]) -> Vec<String> {
+pub fn unlinked(scene: &ShownScene, shapes: &[Shape]) -> Vec<String> {
     let mut wrong = Vec::new();
     for side in scene.sides() {
         for index in side.nodes.iter().map(|node| node.index()) {
@@ -214,7 +215,7 @@ pub fn unlinked(scene: &Scene, shapes: &[Shape]) -> Vec<String> {
 /// A lab, a lab beside its console, an embed, a phone, and a phone with its console.
 const SIZES: [(u32, u32); 5] = [(1_366, 438), (1_069, 438), (688, 312), (390, 596), (390, 360)];
 
-fn draw(scene: &Scene, (width, height): (u32, u32), seen: Seen) -> Vec<Shape> {
+fn draw(scene: &ShownScene, (width, height): (u32, u32), seen: Seen) -> Vec<Shape> {
     let params = StageParams {
         frame: Frame { width, height },
         clock: scene.now,
@@ -239,7 +240,7 @@ fn nothing_misleads_while_a_partitioned_cluster_runs() {
         let mut card_count = 0;
         for step in (0..session.last_step()).rev().step_by(3).take(8) {
             session.seek(step);
-            let scene = session.scene();
+            let scene = session.shown_scene();
             for size in SIZES {
                 let selections =
                     [None, scene.messages.first().map(|message| Target::Message(message.number))];
@@ -265,7 +266,7 @@ fn nothing_misleads_while_a_partitioned_cluster_runs() {
 fn the_line_of_a_rejected_client_ends_at_the_node_that_it_asked() {
     let rejected = "cluster raft 3; timeout A; settle; partition A B | C; request x=1 to C; settle";
     for (story, node) in [(rejected.to_string(), 2), (format!("{rejected}; retry c1"), 0)] {
-        let scene = open_inline(&story).scene();
+        let scene = open_inline(&story).shown_scene();
         for size in SIZES {
             assert_eq!(asked(&draw(&scene, size, Seen::default())), [node], "{story} in {size:?}");
         }
@@ -280,7 +281,7 @@ fn a_command_with_a_lease_and_the_name_of_the_resource_are_whole() {
     for (story, owner, expected) in
         [(etcd, "log-0", "put foo bar lease=7"), (zookeeper, "node-", "resource")]
     {
-        let scene = open_inline(story).scene();
+        let scene = open_inline(story).shown_scene();
         for size in SIZES {
             let texts = Fonts::new().texts(&draw(&scene, size, Seen::default()), "stage");
             let owned = texts.iter().filter(|text| text.owner.starts_with(owner));

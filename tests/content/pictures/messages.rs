@@ -3,8 +3,9 @@
 use super::fonts::Fonts;
 use super::walk::Picture;
 use quorarium_core::picture::parts::layout::{Bounds, Layout};
+use quorarium_core::picture::shown::ShownScene;
 use quorarium_core::picture::{Form, Point, Shape};
-use quorarium_core::scene::{MessageScene, Scene};
+use quorarium_core::scene::MessageScene;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::command::written;
 use quorarium_engine::protocol::time::Micros;
@@ -84,7 +85,7 @@ fn values(message: &MessageScene) -> Vec<String> {
 
 /// What is needed to judge the messages of a picture.
 pub struct Look<'a> {
-    pub scene: &'a Scene,
+    pub scene: &'a ShownScene,
     pub layout: &'a Layout,
     pub fonts: &'a Fonts,
     pub class: &'a str,

@@ -29,13 +29,13 @@ const ELEMENTS: [(Detail, &str); 6] = [
 
 pub fn draw(player: &LessonPlayer, session: &Session, (width, height): (u32, u32)) -> Vec<Shape> {
     let _names = session.use_display_names();
-    let picture = player.description(session).assemble(session, session.scene());
+    let picture = player.picture_spec(session).assemble(session, session.scene());
     picture.shapes(Frame { width, height }, Beside::All, None)
 }
 
 /// The size in which the page draws the picture. It scales down only in the smallest window, or if groups do not fit side by side.
 fn scaled(player: &LessonPlayer, session: &Session, (width, height): (u32, u32)) -> (u32, u32) {
-    let picture = player.description(session).assemble(session, session.scene());
+    let picture = player.picture_spec(session).assemble(session, session.scene());
     let frame = picture.frame_for(Frame { width, height });
     let may_shrink = (width, height) == FRAMES[3] || why_rows(&picture.scene, width).is_some();
     if may_shrink { (frame.width, frame.height) } else { (width, height) }
@@ -62,7 +62,7 @@ pub fn visit(ending: &str, mut look: impl FnMut(&str, Kind, &LessonPlayer, &Sess
                 }
                 let name = format!("{}/{}, stop {}", lesson.id, part + 1, index + 1);
                 let shown = player.up_to(stop.end);
-                if shown.description(&session).is_plain() || shown.outlines_quorums() {
+                if shown.picture_spec(&session).is_plain || shown.outlines_quorums() {
                     look(&name, stop.kind, &shown, &session, from);
                 }
             }
@@ -97,7 +97,7 @@ fn no_text_is_cut_off_or_covered_at_any_step() {
                 let texts = fonts.texts(&shapes, "stage");
                 let problems = illegible(&texts, frame)
                     .into_iter()
-                    .chain(misleading(&session.scene(), &shapes));
+                    .chain(misleading(&session.shown_scene(), &shapes));
                 wrong.extend(problems.map(|it| format!("{name} in {frame:?}: {it}")));
             }
         }
@@ -208,8 +208,8 @@ fn a_variable_gets_a_column_and_entries_stand_under_their_indexes() {
 fn the_message_that_a_stop_is_about_has_a_card() {
     let mut missing = Vec::new();
     visit("", |name, _, player, session, _| {
-        let scene = player.description(session).assemble(session, session.scene()).scene;
-        let subject = scene.extras.message.filter(|_| scene.shows(PicturePart::Card));
+        let scene = player.picture_spec(session).assemble(session, session.scene()).scene;
+        let subject = scene.message.filter(|_| scene.shows(PicturePart::Card));
         let Some(number) = subject else { return };
         for frame in &FRAMES[..2] {
             let shapes = draw(player, session, *frame);

@@ -139,7 +139,7 @@ fn agreed_latency(Reader { reading, run }: &Reader<Session>) -> String {
         assert!(strip.words().ends_with(&format!("= {latency}")), "{}", strip.words());
         assert!(meter.latency().unwrap() <= player.longest_write());
     } else {
-        let picture = player.description(run).assemble(run, run.scene());
+        let picture = player.picture_spec(run).assemble(run, run.scene());
         let frame = picture.frame_for(Frame { width: LAPTOP, height: 450 });
         let texts = Fonts::new().texts(&picture.shapes(frame, Beside::All, None), "stage");
         let meters = texts.iter().filter(|text| text.owner == "meters").step_by(2);

@@ -6,10 +6,10 @@ use super::messages::cards;
 use super::overviews::illegible;
 use crate::support::scenarios::{manual_figures, open, open_inline};
 use crate::support::{figures, generated, sweep};
-use quorarium_core::picture::layouts::description::Description;
 use quorarium_core::picture::layouts::plain;
 use quorarium_core::picture::markup::stylesheet::Theme;
 use quorarium_core::picture::parts::layout::{Beside, Bounds};
+use quorarium_core::picture::spec::PictureSpec;
 use quorarium_core::picture::stills::still;
 use quorarium_core::picture::{Form, Frame, Shape};
 use quorarium_core::scenario::presets::LECTURES;
@@ -21,7 +21,7 @@ const WIDTHS: [u32; 3] = [686, 358, 1_180];
 
 pub fn draw(session: &Session, width: u32) -> (Vec<Shape>, Frame) {
     let _names = session.use_display_names();
-    let picture = Description::of_step(session).of_cluster().assemble(session, session.scene());
+    let picture = PictureSpec::of_step(session).of_cluster().assemble(session, session.scene());
     let frame = plain::natural_frame(&picture.scene, width);
     (picture.shapes(frame, Beside::All, None), frame)
 }
@@ -242,7 +242,7 @@ fn the_zab_lecture_marks_entries_without_changing_their_colors() {
     assert_eq!(classes(&stale, "log-2")[2], "cell ok t2");
     assert_eq!(words(&stale, 686, "caption-1"), ["x←7 not applied"]);
     for width in WIDTHS {
-        assert_eq!(misleading(&stale.scene(), &draw(&stale, width).0), [""; 0]);
+        assert_eq!(misleading(&stale.shown_scene(), &draw(&stale, width).0), [""; 0]);
     }
 }
 
@@ -262,7 +262,7 @@ fn random_figures_are_legible_at_every_stop() {
                 let (shapes, frame) = draw(&session, width);
                 let texts = fonts.texts(&shapes, "stage");
                 let mut wrong = illegible(&texts, (width, frame.height));
-                wrong.extend(misleading(&session.scene(), &shapes));
+                wrong.extend(misleading(&session.shown_scene(), &shapes));
                 let is_small =
                     |text: &&Text| text.size < 14.0 && (text.size - SHRUNKEN).abs() > 0.05;
                 wrong.extend(

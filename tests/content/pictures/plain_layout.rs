@@ -4,9 +4,9 @@ use super::fonts::Fonts;
 use super::overviews::{self, FRAMES, illegible, visit};
 use super::plain::{draw, words};
 use crate::support::scenarios::{open, open_inline};
-use quorarium_core::picture::layouts::description::Description;
 use quorarium_core::picture::layouts::plain;
 use quorarium_core::picture::parts::layout::{Beside, length};
+use quorarium_core::picture::spec::PictureSpec;
 use quorarium_core::picture::{Form, Frame, Point, Shape};
 use quorarium_core::scenario::presets::LECTURES;
 use quorarium_core::session::Session;
@@ -19,7 +19,7 @@ fn places(shapes: &[Shape]) -> BTreeMap<String, Point> {
 }
 
 fn why_rows(session: &Session, width: u32) -> Option<String> {
-    plain::why_rows(&Description::of_step(session).assemble(session, session.scene()).scene, width)
+    plain::why_rows(&PictureSpec::of_step(session).assemble(session, session.scene()).scene, width)
 }
 
 /// Records where the nodes stand, and returns those that stood elsewhere before.
@@ -41,7 +41,7 @@ fn the_nodes_of_the_raft_overview_are_large_on_a_laptop_and_on_a_phone() {
             5 => (FRAMES[1], 500),
             _ => return,
         };
-        let picture = player.description(session).assemble(session, session.scene());
+        let picture = player.picture_spec(session).assemble(session, session.scene());
         let frame = Frame { width, height };
         assert_eq!(picture.frame_for(frame), frame, "{name} is scaled down");
         let across = 2 * (picture.painter.stage.layout)(&picture.scene, frame, Beside::All).radius;
@@ -72,7 +72,7 @@ fn no_node_moves_within_a_part_of_a_lesson_and_none_stands_in_rows() {
     let mut known = BTreeMap::<_, BTreeMap<_, _>>::new();
     let mut wrong = Vec::new();
     visit("", |name, _, player, session, _| {
-        let scene = player.description(session).assemble(session, session.scene()).scene;
+        let scene = player.picture_spec(session).assemble(session, session.scene()).scene;
         for frame in FRAMES {
             let part = (player.lesson().id.clone(), player.part(), frame);
             let moved =
@@ -98,7 +98,7 @@ fn no_node_moves_between_the_slides_of_a_lecture() {
         for step in Vec::from_iter(session.stops().iter().map(|stop| stop.step)) {
             session.seek(step);
             let picture =
-                Description::of_step(&session).of_cluster().assemble(&session, session.scene());
+                PictureSpec::of_step(&session).of_cluster().assemble(&session, session.scene());
             let shapes = picture.shapes(
                 picture.frame_for(Frame { width: 960, height: 390 }),
                 Beside::All,

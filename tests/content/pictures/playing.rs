@@ -148,8 +148,7 @@ fn play(
             return;
         };
         let (scene, layout, beside) = &*still.get_or_insert_with(|| {
-            let mut scene = session.scene();
-            stretch.emphasis.apply(&mut scene);
+            let scene = stretch.emphasis.show(session.scene());
             let layout = (stage::of(&scene).layout)(&scene, frame, stretch.beside);
             let beside = (stage::of(&scene).beside)(&scene, &layout, Seen::default());
             (scene, layout, beside)

@@ -4,8 +4,8 @@ use crate::content::lessons::COURSE;
 use quorarium_core::lesson::player::{LessonPlayer, Pending, perform};
 use quorarium_core::lesson::{Detail, Lesson};
 use quorarium_core::picture::Frame;
-use quorarium_core::picture::marks::emphasis::Emphasis;
 use quorarium_core::picture::parts::layout::Beside;
+use quorarium_core::picture::spec::PictureSpec;
 use quorarium_core::scenario::presets::{LECTURES, PRESETS};
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::open::open_within;
@@ -44,7 +44,7 @@ const UNUSUAL: &str = include_str!("../../data/unusual-clusters.txt");
 /// Consecutive steps of a run that are all drawn in the same way.
 pub struct Stretch {
     pub steps: RangeInclusive<u64>,
-    pub emphasis: Emphasis,
+    pub emphasis: PictureSpec,
     pub beside: Beside,
     /// True if the picture outlines the quorums.
     pub has_quorums: bool,
@@ -93,7 +93,7 @@ fn scenario(text: &str) -> Run {
     let session = open_within(text, None).unwrap_or_else(|error| panic!("{error}\n{text}")).session;
     let whole = Stretch {
         steps: 0..=session.last_step(),
-        emphasis: Emphasis::default(),
+        emphasis: PictureSpec::default(),
         beside: Beside::All,
         has_quorums: false,
         class: format!("stage {}", session.protocol()),
@@ -115,7 +115,8 @@ fn part(lesson: &Rc<Lesson>, number: usize) -> Run {
     let hidden: String = hides.iter().map(|it| format!(" no-{}", it.name())).collect();
     let mut stretches = Vec::new();
     loop {
-        let (first, emphasis, pending) = (session.position(), player.emphasis(), player.pending());
+        let (first, emphasis, pending) =
+            (session.position(), player.picture_spec(&session).in_full(), player.pending());
         let has_quorums = player.outlines_quorums();
         match pending {
             Pending::Moves(_) | Pending::Question(_) => player.go_on(&mut session).unwrap(),

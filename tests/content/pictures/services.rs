@@ -3,19 +3,19 @@
 use quorarium_core::picture::layouts::stage;
 use quorarium_core::picture::parts::layout::Beside;
 use quorarium_core::picture::parts::viewpoint::{Seen, StageParams};
+use quorarium_core::picture::shown::ShownScene;
 use quorarium_core::picture::{Form, Frame, Shape};
-use quorarium_core::scene::Scene;
 use quorarium_core::session::opening::open::open_scenario;
 
 /// A lab without its console, a lesson, an embed, a phone, and a lesson and an embed on a phone.
 const SIZES: [(u32, u32); 6] =
     [(1_366, 438), (846, 389), (688, 312), (390, 596), (375, 291), (358, 270)];
 
-fn scene(scenario: &str) -> Scene {
-    open_scenario(&scenario.replace("; ", "\n")).unwrap().session.scene()
+fn scene(scenario: &str) -> ShownScene {
+    open_scenario(&scenario.replace("; ", "\n")).unwrap().session.shown_scene()
 }
 
-fn picture(scene: &Scene, (width, height): (u32, u32)) -> Vec<Shape> {
+fn picture(scene: &ShownScene, (width, height): (u32, u32)) -> Vec<Shape> {
     let frame = Frame { width, height };
     let params = StageParams { frame, clock: scene.now, selected: None, beside: Beside::All };
     stage::of(scene).picture(scene, Seen::default(), params)

@@ -6,9 +6,9 @@ use super::plain::{draw, words};
 use crate::support::generated;
 use crate::support::scenarios::{open, open_inline};
 use quorarium_core::lesson::compile;
-use quorarium_core::picture::layouts::description::Description;
 use quorarium_core::picture::markup::stylesheet::Theme;
 use quorarium_core::picture::parts::layout::Beside;
+use quorarium_core::picture::spec::PictureSpec;
 use quorarium_core::picture::stills::still;
 use quorarium_core::picture::{Form, Frame, Point, Shape};
 use quorarium_core::scenario::drawing::PictureChoice;
@@ -59,7 +59,7 @@ pub fn count(session: &Session, classes: &str) -> usize {
 }
 
 pub fn alternative(session: &Session) -> String {
-    Description::of_step(session).assemble(session, session.scene()).words()
+    PictureSpec::of_step(session).assemble(session, session.scene()).words()
 }
 
 #[test]
@@ -273,8 +273,8 @@ pub fn problems(mut session: Session, allows_cuts: bool) -> Vec<String> {
         for (width, height, is_on_slide) in
             [(LAPTOP, 389, false), (374, 508, false), (686, 420, false), (1_024, 560, true)]
         {
-            let mut description = Description::of_step(&session);
-            description.emphasis.is_on_slide = is_on_slide;
+            let mut description = PictureSpec::of_step(&session);
+            description.is_on_slide = is_on_slide;
             let picture = description.assemble(&session, session.scene());
             let frame = picture.frame_for(Frame { width, height });
             let shapes = picture.shapes(frame, Beside::All, None);

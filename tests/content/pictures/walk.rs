@@ -8,8 +8,8 @@ use quorarium_core::picture::marks::quorum;
 use quorarium_core::picture::markup::svg;
 use quorarium_core::picture::parts::layout::Layout;
 use quorarium_core::picture::parts::viewpoint::{Seen, StageParams};
+use quorarium_core::picture::shown::ShownScene;
 use quorarium_core::picture::{Form, Frame, Point, Shape};
-use quorarium_core::scene::Scene;
 use quorarium_core::session::Session;
 use quorarium_engine::protocol::time::Micros;
 use std::collections::{BTreeMap, BTreeSet};
@@ -22,8 +22,8 @@ pub type Check = fn(&Picture) -> Vec<String>;
 pub struct Picture<'a> {
     /// The session at this step.
     pub session: &'a Session,
-    pub scene: &'a Scene,
-    pub before: Option<&'a Scene>,
+    pub scene: &'a ShownScene,
+    pub before: Option<&'a ShownScene>,
     pub params: StageParams,
     pub shapes: Vec<Shape>,
     /// The classes of the element around the picture.
@@ -96,8 +96,7 @@ fn walk_run(name: &str, run: Run, most: usize, fonts: &Fonts, checks: &[Check]) 
     for &(stretch, step) in steps.iter().skip(first).step_by(stride) {
         let mut scene_at = |step| {
             session.seek(step);
-            let mut scene = session.scene();
-            stretch.emphasis.apply(&mut scene);
+            let scene = stretch.emphasis.show(session.scene());
             scene
         };
         let (before, scene) = (step.checked_sub(1).map(&mut scene_at), scene_at(step));

@@ -4,7 +4,7 @@ use crate::support::dice::Dice;
 use crate::support::scenarios::{open_inline, try_open};
 use crate::support::sweep;
 use quorarium_core::explain::stall::{self, WhyNot};
-use quorarium_core::picture::marks::emphasis::Emphasis;
+use quorarium_core::picture::spec::PictureSpec;
 use quorarium_core::scenario::parse::parse;
 use quorarium_core::scenario::subject::Subject;
 use quorarium_core::session::Session;
@@ -53,10 +53,7 @@ fn agrees(count: &Count, groups: &[NodeSet]) -> bool {
 }
 
 fn authors_count(session: &Session, subject: &str) -> Option<Count> {
-    let mut emphasis = Emphasis::default();
-    emphasis.subject = Some(Subject::parse(subject).unwrap());
-    let mut scene = session.scene();
-    emphasis.apply(&mut scene);
+    let scene = PictureSpec::about(Some(Subject::parse(subject).unwrap())).show(session.scene());
     scene.count
 }
 

@@ -42,7 +42,7 @@ fn drawn(session: &Session, frame: Frame) -> String {
         }
     }
 
-    let scene = session.scene();
+    let scene = session.shown_scene();
     let params = StageParams { frame, clock: scene.now, selected: None, beside: Beside::All };
     stage::of(&scene).picture(&scene, Seen::default(), params).iter().map(texts).collect()
 }

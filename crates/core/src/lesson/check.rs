@@ -316,7 +316,9 @@ fn look(
     for (block, seen) in player.seen().iter().enumerate().skip(*looked) {
         if let ShownBlock::Plain(Block::Picture(picture)) = seen
             && let Some(scene) = scene.as_ref()
-            && let Err(message) = picture.emphasis().and_then(|it| it.check(scene))
+            && let Err(message) = picture
+                .emphasis()
+                .and_then(|it| it.tallied().unknown_node(scene).map_or(Ok(()), Err))
         {
             let error = Diagnostic::of_line(1, message);
             wrong.push(PlayError { part: player.part(), block: Some(block), error });

@@ -1,8 +1,10 @@
 //! A part's choice of what its picture shows.
 
 use crate::link::View;
-use crate::picture::marks::emphasis::{ABOUT, Emphasis};
+use crate::picture::spec::PictureSpec;
 use crate::scenario::picture_parts::PicturePart;
+use crate::scenario::subject::{CountChoice, Counted, Subject};
+use quorarium_engine::multi_raft::descriptor::RangeId;
 use serde::{Deserialize, Serialize};
 
 /// The extras that a lesson draws next to the stage rather than on it.
@@ -17,12 +19,13 @@ const SPACE_TIME: &str = "space-time";
 const BESIDE: [&str; 4] = [LATENCY, HISTORY, DOTS, SPACE_TIME];
 
 /// The first words under which the compiler stores the choices for a plain picture among the extras.
+pub(super) const ABOUT: &str = "about ";
 pub(super) const WITH: &str = "with ";
 pub(super) const WITHOUT: &str = "without ";
 pub(super) const VARIABLE: &str = "variable ";
 pub(super) const NODE: &str = "node ";
 
-/// The count and the extras of a picture, in the author's words. [`Emphasis`] lists the words.
+/// The count and the extras of a picture, in the author's words. [`PictureSpec`] lists the words.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Picture {
     /// The count, such as `votes for B`. If it is empty, the picture counts whatever is in progress.
@@ -33,20 +36,47 @@ pub struct Picture {
 
 impl Picture {
     /// Parses the words that concern the stage.
-    pub(crate) fn emphasis(&self) -> Result<Emphasis, String> {
-        let subject: Vec<String> =
-            self.show.iter().filter(|it| it.starts_with(ABOUT)).cloned().collect();
-        Emphasis::parse(&self.count, &subject)?;
+    pub(crate) fn emphasis(&self) -> Result<PictureSpec, String> {
+        let mut spec =
+            PictureSpec { count: CountChoice::parse(&self.count)?, ..PictureSpec::default() };
+        for subject in self.choices(ABOUT) {
+            spec.subject = Some(Subject::parse(&subject)?);
+        }
+        if *spec.tallied() != spec.count && spec.count.counted != Counted::Auto {
+            return Err(format!(
+                "the subject keeps the tally, so the count \"{}\" would not be shown: remove it",
+                self.count
+            ));
+        }
 
-        let is_plain =
-            |word: &str| [WITH, WITHOUT, VARIABLE, NODE].iter().any(|it| word.starts_with(it));
-        let mut extras = self.show.clone();
-        extras.retain(|it| !BESIDE.contains(&it.as_str()) && !is_plain(it));
-        Emphasis::parse(&self.count, &extras).map_err(|message| {
-            format!(
-                "{message}. A lesson can also show {LATENCY}, {HISTORY}, {DOTS} and {SPACE_TIME}"
-            )
-        })
+        let is_own = |word: &str| {
+            [ABOUT, WITH, WITHOUT, VARIABLE, NODE].iter().any(|it| word.starts_with(it))
+        };
+        for extra in self.show.iter().filter(|it| !BESIDE.contains(&it.as_str()) && !is_own(it)) {
+            match extra.split_whitespace().collect::<Vec<_>>()[..] {
+                ["values"] => spec.has_values = true,
+                ["timeouts"] => spec.has_timeouts = true,
+                ["index", index] if let Ok(index @ 1..) = index.parse() => spec.index = Some(index),
+                ["range", range] if RangeId::parse(range).is_some() => {}
+                _ => {
+                    return Err(format!(
+                        "cannot show \"{extra}\": use values, timeouts, index NUMBER or range rNUMBER. A lesson can also show {LATENCY}, {HISTORY}, {DOTS} and {SPACE_TIME}"
+                    ));
+                }
+            }
+        }
+        Ok(spec)
+    }
+
+    /// The range whose replicas a Multi-Raft picture marks.
+    pub(super) fn range(&self) -> Option<RangeId> {
+        RangeId::parse(self.choices("range ").last()?.trim())
+    }
+
+    /// True if the author has chosen something to count.
+    pub(super) fn names_count(&self) -> bool {
+        self.emphasis()
+            .is_ok_and(|spec| !matches!(spec.tallied().counted, Counted::Auto | Counted::None))
     }
 
     /// The same choices for the full picture, which has as extras what the plain one draws as two of its columns.

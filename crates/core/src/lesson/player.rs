@@ -4,11 +4,11 @@
 //! author's script produces, whatever the reader did in the previous part, so that the prose stays true. Within a part the
 //! reader may do anything. Goals come last in a part, and nothing depends on them.
 
-mod description;
 mod detours;
 mod latency;
 mod migration;
 mod named;
+mod picture;
 mod place;
 pub(super) mod resuming;
 mod rewind;
@@ -26,11 +26,11 @@ pub use view::{Goal, Outcome, Pending, PlayError, Question, ShownBlock};
 
 use super::prose::{Text, filled, plain};
 use super::{Block, Lesson, Predict, Style, challenge};
+use crate::picture::spec::reserved::Reserved;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse_statement;
 use crate::scenario::statement::Statement;
-use crate::scene::reserved::Reserved;
 use crate::session::Session;
 use crate::session::past::bookmark::BranchPoint;
 use crate::session::running::multi_raft::MultiRaftSession;

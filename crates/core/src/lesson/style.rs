@@ -5,8 +5,8 @@
 
 use super::overview::Overview;
 use super::{Block, Detail, Lesson, Part};
-use crate::picture::layouts::description::Description;
 use crate::picture::layouts::plain::renamed;
+use crate::picture::spec::PictureSpec;
 use serde::{Deserialize, Serialize};
 
 /// The key under which an overview's names list each client that is a person, so that the format of compiled lessons stays the
@@ -113,8 +113,8 @@ impl Lesson {
     }
 
     /// Gives its names and its people to a picture of its run in the lab.
-    pub fn lend_names(&self, picture: &mut Description) {
-        picture.set_names(self.names().to_vec(), self.people());
+    pub fn lend_names(&self, picture: &mut PictureSpec) {
+        (picture.words, picture.people) = (self.names().to_vec(), self.people());
     }
 
     /// The clients that are drawn as people.

@@ -1,8 +1,8 @@
 //! Arranges the parts for each kind of cluster, and for a run over time.
 
+pub mod assembly;
 pub mod ballots;
 mod certificates;
-pub mod description;
 mod etcd;
 pub mod invitation;
 mod locks_and_recipes;

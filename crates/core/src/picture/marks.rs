@@ -1,5 +1,5 @@
 //! What is added to a finished picture to draw attention: consequences, quorums and the author's subject.
 
 pub(crate) mod consequences;
-pub mod emphasis;
+pub(super) mod emphasis;
 pub mod quorum;

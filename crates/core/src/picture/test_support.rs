@@ -6,7 +6,9 @@ mod standalone;
 pub use standalone::assert_standalone;
 
 use super::parts::layout::Bounds;
+use super::spec::PictureSpec;
 use super::{Form, Frame, Point, Shape};
+use crate::scenario::subject::{CountChoice, Subject};
 use std::collections::BTreeSet;
 
 /// Checks that no two shapes of one group have the same key.
@@ -43,5 +45,13 @@ pub fn check_inside(shapes: &[Shape], frame: Frame, what: &str) {
     for (key, at) in found {
         let room = Bounds::around(at, 0, 0);
         assert!(room.is_in(frame), "{what} in {frame:?}: {key} at {at:?}");
+    }
+}
+
+/// The full picture with a count, or with a subject that follows `about `.
+pub fn spec(words: &str) -> PictureSpec {
+    match words.strip_prefix("about ") {
+        Some(subject) => PictureSpec::about(Some(Subject::parse(subject).unwrap())),
+        None => PictureSpec { count: CountChoice::parse(words).unwrap(), ..PictureSpec::default() },
     }
 }

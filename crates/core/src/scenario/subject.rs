@@ -28,14 +28,14 @@ pub(crate) enum Topic {
 
 /// The count that an author chose.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct CountChoice {
+pub struct CountChoice {
     pub counted: Counted,
     /// The name of the node whose count it is.
     pub node: Option<String>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Counted {
+pub enum Counted {
     #[default]
     Auto,
     None,

@@ -1,10 +1,8 @@
-//! The parts of a picture that a lesson can choose: which count it shows, and what else it draws.
+//! The facts of a step that only some pictures need, such as the counts besides the headline's.
 
 use super::decided::cell_at;
 use super::partition::QuorumSize;
-use super::plain_contents::PlainContents;
-use super::plain_settings::PlainSettings;
-use super::{NodeScene, Scene, heard};
+use super::{NodeScene, heard};
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::command::CallId;
 use quorarium_engine::protocol::headline::{Count, CountKind};
@@ -18,25 +16,11 @@ use quorarium_engine::sim::local::Local;
 use quorarium_engine::sim::network::Body;
 use quorarium_engine::sim::world::World;
 
-/// What a scene's picture can show besides its nodes and logs.
+/// What a scene has besides its nodes and logs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Extras {
     /// The counts that can replace the scene's own.
     pub counts: Vec<Count>,
-    /// The kind of count that an author chose, for stages that count by themselves.
-    pub kind: Option<CountKind>,
-    /// True if an author chose to count nothing.
-    pub hides_count: bool,
-    /// Whether the state machines are drawn. By default, they are drawn if there is room.
-    pub values: Option<bool>,
-    /// True if the election timeouts are drawn.
-    pub timeouts: bool,
-    /// An index of the logs that must stay in view.
-    pub index: Option<u64>,
-    /// True if the counted entry is an author's subject, which is highlighted.
-    pub is_about_entry: bool,
-    /// The number of the message that is an author's subject, which gets its card.
-    pub message: Option<u64>,
     /// The entries that the cluster has ever committed or chosen, in order. After a violation or a recovery, an index can
     /// have several.
     pub decided: Vec<LogCell>,
@@ -46,21 +30,6 @@ pub struct Extras {
     pub lossy: Vec<(usize, usize)>,
     /// The counts of the candidates in an election that is still open.
     pub rivals: Vec<Count>,
-    /// True if the logs keep their share of a narrow picture, at the network's expense.
-    pub favors_logs: bool,
-    /// True on a slide, where the entries have large letters and most of the width.
-    pub is_on_slide: bool,
-    /// True if the picture outlines quorums, whose legend takes the place of the key.
-    pub has_outlines: bool,
-    /// True if the key names only what is drawn, and a leader's pointers appear only while it is selected.
-    pub is_lean: bool,
-    /// True if a lab's dials lie over the end of the key's line.
-    pub has_dials: bool,
-    /// The details that the picture leaves out.
-    pub omits: Omitted,
-    /// What the plain picture draws, and what it has read from the rest of the run.
-    pub settings: PlainSettings,
-    pub contents: PlainContents,
     /// The ballots below those of the scene that are chosen, or that an acceptor still holds, from the highest down.
     pub older_ballots: Vec<BallotRow>,
     /// The colors of the run's terms, epochs or ballots.
@@ -78,15 +47,6 @@ pub struct Extras {
     /// The configuration in which an observer counts, and the node that uses it.
     pub membership: Membership,
     pub deciding_node: Option<NodeId>,
-}
-
-/// The details that a picture leaves out.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Omitted {
-    /// The terms on tokens and cards, because a lesson has not explained them yet.
-    pub epochs: bool,
-    /// The commands of log entries, so that whole logs fit.
-    pub commands: bool,
 }
 
 /// Removes the replies that are still in flight from a leader's count. A leader forgets who has replied once it has a
@@ -144,15 +104,6 @@ fn differing_replies(world: &World) -> Vec<(NodeId, String)> {
         all.extend(nodes.iter().map(|node| (node, heard(reply))));
     }
     all
-}
-
-impl Scene {
-    /// The counts that the picture shows: one for each of several candidates, or else the scene's own count, if it has one.
-    pub fn tallies(&self) -> &[Count] {
-        let rivals = &self.extras.rivals;
-        let is_split = rivals.len() > 1 && self.count.as_ref().is_none_or(|it| rivals.contains(it));
-        if is_split { rivals } else { self.count.as_slice() }
-    }
 }
 
 impl Extras {

@@ -2,10 +2,10 @@
 
 use crate::catalog::find_protocol;
 use crate::picture::layouts::stage;
-use crate::picture::marks::emphasis::Emphasis;
 use crate::picture::markup::svg;
 use crate::picture::parts::layout::Beside;
 use crate::picture::parts::viewpoint::{Seen, StageParams};
+use crate::picture::shown::ShownScene;
 use crate::picture::{Frame, Shape};
 use crate::scene::Scene;
 use crate::session::Session;
@@ -60,13 +60,6 @@ pub fn request_if_due(session: &mut Session) -> bool {
     session.request(Operation::Put { key: "x".to_string(), value }).is_ok()
 }
 
-/// Leaves the terms out of the picture's messages, because the page does not explain them.
-pub fn emphasis(scene: &Scene) -> Emphasis {
-    let mut emphasis = Emphasis::default();
-    emphasis.hidden_badges.push(scene.vocabulary.letter);
-    emphasis
-}
-
 /// The stage's size in the most common windows, each with the class in home.css that shows the picture of that size.
 const FRAMES: [(&str, Frame); 3] = [
     ("wide", Frame { width: 680, height: 410 }),
@@ -77,7 +70,7 @@ const FRAMES: [(&str, Frame); 3] = [
 /// Renders the initial cluster for index.html. Messages are omitted, because they cannot move until the program loads.
 pub fn first_picture() -> Result<String, String> {
     let session = open()?;
-    let scene = Scene { messages: Vec::new(), ..session.scene() };
+    let scene = ShownScene::of(Scene { messages: Vec::new(), ..session.scene() });
     let pictures = FRAMES.map(|(class, frame)| {
         let params =
             StageParams { frame, clock: session.now(), selected: None, beside: Beside::Writes };

@@ -12,8 +12,8 @@ use crate::web::lab::view::{cut_label, tags};
 use quorarium_core::assets::live::style_sheets;
 use quorarium_core::explain::stall::{Span, WhatIf, Wording};
 use quorarium_core::picture::Point;
-use quorarium_core::picture::layouts::description::Description;
 use quorarium_core::picture::parts::target::Target;
+use quorarium_core::picture::spec::PictureSpec;
 use quorarium_core::session::Session;
 use quorarium_engine::translation::lookup;
 use web_sys::{Event, HtmlElement};
@@ -22,7 +22,7 @@ use yew::prelude::*;
 /// The code that a reader needs from their first touch on.
 #[derive(Clone, Copy)]
 pub(crate) struct Code {
-    bubble: fn(&LabState, &Description, Target) -> Option<Html>,
+    bubble: fn(&LabState, &PictureSpec, Target) -> Option<Html>,
     play_what_if: fn(&mut LabState),
     what_if: fn(&Session, Span, Wording) -> WhatIf,
 }

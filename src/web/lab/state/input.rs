@@ -130,7 +130,7 @@ fn on_node(lab: &LabState, letter: char, place: usize) -> Option<UiAction> {
             None => format!("timeout {name}"),
         },
         'l' => {
-            let links = lab.run.stage().links(scene);
+            let links = lab.run.stage().links(scene.clone());
             let (from, to) = *links.iter().find(is_end)?;
             return Some(UiAction::Select(Target::Link(from, to)));
         }
@@ -152,7 +152,8 @@ pub fn targets(run: &LabRun) -> Vec<Target> {
     let is_cut = |(from, to): &(usize, usize)| {
         scene.cuts.contains(&(*from, *to)) || scene.cuts.contains(&(*to, *from))
     };
-    let (cut, whole): (Vec<_>, Vec<_>) = run.stage().links(scene).into_iter().partition(is_cut);
+    let (cut, whole): (Vec<_>, Vec<_>) =
+        run.stage().links(scene.clone()).into_iter().partition(is_cut);
     targets.extend(cut.into_iter().chain(whole).map(|(from, to)| Target::Link(from, to)));
     targets
 }

@@ -5,19 +5,18 @@ use crate::web::lab::state::LabState;
 use crate::web::lab::state::reader::cues::Place;
 use quorarium_core::assets::live::style_sheets;
 use quorarium_core::link::View;
-use quorarium_core::picture::layouts::description::Description;
-use quorarium_core::picture::marks::emphasis::Emphasis;
+use quorarium_core::picture::spec::PictureSpec;
 use quorarium_core::scenario::drawing::PictureKind;
 
-/// Describes the picture of a run, with the emphasis of its present stop.
-type Describe = fn(&mut LabState, Emphasis) -> Description;
+/// Describes the picture of a run, given the page's own choices and the subject of its present stop.
+type Describe = fn(&mut LabState, PictureSpec) -> PictureSpec;
 
 lazy!(CODE: Describe, plain_after_scenarios, style_sheets!("plain-stage.css"), describe);
 
-fn describe(state: &mut LabState, emphasis: Emphasis) -> Description {
+fn describe(state: &mut LabState, base: PictureSpec) -> PictureSpec {
     let is_at_caption = state.reader.is_on() || state.view_options.is_presenting;
     let caption = Place::of(state).cue().map(|cue| cue.caption).filter(|_| is_at_caption);
-    let mut description = Description::of_story(state.run.session(), caption, emphasis);
+    let mut description = PictureSpec::of_story(state.run.session(), caption, base);
     if let Some(origin) = &state.sharing.from_lesson {
         origin.player.lesson().lend_names(&mut description);
     }

@@ -5,13 +5,13 @@ use super::offers::bubble::{acts, sentence};
 use crate::web::icons;
 use crate::web::lab::state::LabState;
 use crate::web::widgets::icon::icon;
-use quorarium_core::picture::layouts::description::Description;
 use quorarium_core::picture::parts::target::Target;
+use quorarium_core::picture::spec::PictureSpec;
 use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
 /// `picture` says what the reader has been taught. Returns `None` if the object is gone.
-pub fn bubble(state: &LabState, picture: &Description, target: Target) -> Option<Html> {
+pub fn bubble(state: &LabState, picture: &PictureSpec, target: Target) -> Option<Html> {
     let _names = state.run.session().use_display_names();
     let sentence = sentence(state, picture, target)?;
 

@@ -8,15 +8,16 @@ use super::run_views::{Look, ViewCache};
 use super::turns::{Region, Turns};
 use crate::web::lab::state::LabState;
 use quorarium_core::link::View;
-use quorarium_core::picture::layouts::description::{Assembled, Description};
+use quorarium_core::picture::layouts::assembly::Assembled;
 use quorarium_core::picture::layouts::stage::{self, Painter, Stage};
-use quorarium_core::picture::marks::emphasis::Emphasis;
 use quorarium_core::picture::parts::layout::{Beside, Layout};
 use quorarium_core::picture::parts::message::Flights;
 use quorarium_core::picture::parts::partition;
 use quorarium_core::picture::parts::selection::{self, Mark};
 use quorarium_core::picture::parts::target::Target;
 use quorarium_core::picture::parts::viewpoint::{Seen, StageParams};
+use quorarium_core::picture::shown::ShownScene;
+use quorarium_core::picture::spec::PictureSpec;
 use quorarium_core::picture::{Frame, Point, Shape};
 use quorarium_core::scene::Scene;
 use std::rc::Rc;
@@ -31,10 +32,10 @@ const HISTORY_WIDTH: f64 = 670.0;
 pub struct Appearance {
     /// What is drawn next to the nodes, except on a slide.
     pub beside: Beside,
-    /// The count and the extras of the picture that the run's scenario chooses.
-    pub emphasis: Emphasis,
+    /// The page's own choices, to which the run's scenario adds its picture.
+    pub base: PictureSpec,
     /// The page's own picture, in place of that one.
-    pub picture: Option<Description>,
+    pub picture: Option<PictureSpec>,
     pub highlights: Highlights,
     /// How much of the clients' history is drawn, if it is shown.
     pub history: Reveals,
@@ -62,7 +63,7 @@ pub struct Drawing {
     /// The size of the picture, which is scaled to the stage.
     pub frame: Frame,
     /// The picture that the page or the scenario has chosen.
-    pub(crate) chosen: Description,
+    pub(crate) chosen: PictureSpec,
     /// True if the clients' history takes the place of the cluster.
     pub(crate) is_history: bool,
     /// The nodes and the messages.
@@ -85,27 +86,19 @@ pub struct Drawing {
 
 /// What the shapes next to the nodes are drawn from. The target is the selected one, and the number is the
 /// right edge of the logs while a roll call is shown.
-type BesideInputs = (Rc<Scene>, Frame, Option<Target>, Beside, Highlights, Option<i32>);
+type BesideInputs = (Rc<ShownScene>, Frame, Option<Target>, Beside, Highlights, Option<i32>);
 
 /// Everything except the window that affects the stage's size: the view, whether the views' code is loaded, the timeline's
 /// height, and whether there is a caption, a panel, a console, a presenter, a history and a violation, which gets its own
 /// row on a phone.
 type Room = (View, bool, u32, [bool; 6]);
 
-/// The assembled picture, with the scene, the description and the size that it was made from.
+/// The assembled picture, with the scene, the spec and the size that it was made from.
 struct Staged {
-    inputs: (Rc<Scene>, Description, Frame),
-    scene: Rc<Scene>,
+    inputs: (Rc<Scene>, PictureSpec, Frame),
+    scene: Rc<ShownScene>,
     painter: Painter,
     height: Option<u32>,
-}
-
-fn emphasized(scene: &Rc<Scene>, emphasis: &Emphasis) -> Rc<Scene> {
-    let mut scene = scene.clone();
-    if *emphasis != Emphasis::default() {
-        emphasis.apply(Rc::make_mut(&mut scene));
-    }
-    scene
 }
 
 impl Default for Drawing {
@@ -115,7 +108,7 @@ impl Default for Drawing {
             stage: NodeRef::default(),
             size,
             frame: size,
-            chosen: Description::default(),
+            chosen: PictureSpec::default(),
             is_history: false,
             shapes: Rc::default(),
             beside: Rc::default(),
@@ -171,7 +164,7 @@ impl Drawing {
     }
 
     /// Sets the picture that is drawn from now on.
-    pub(crate) fn choose(&mut self, picture: Description, state: &mut LabState) {
+    pub(crate) fn choose(&mut self, picture: PictureSpec, state: &mut LabState) {
         authored::follow(self.chosen.kind, picture.kind, state);
         self.is_history = authored::is_history(picture.kind, state);
         self.chosen = picture;
@@ -219,15 +212,13 @@ impl Drawing {
     ) {
         let picture = self.picture_for_view(state);
         let kind = match if state.view_options.is_presenting { Beside::All } else { *beside } {
-            Beside::All if picture.emphasis.hides_count() || state.introduction().is_some() => {
-                Beside::Logs
-            }
+            Beside::All if picture.hides_count() || state.introduction().is_some() => Beside::Logs,
             kind => kind,
         };
         let (_, clock) = state.on_stage();
         let (unmarked, painter) = self.assemble(state, &picture);
         let is_plain = self.plain_height().is_some();
-        state.node_marks.clone_from(&unmarked.extras.contents.node_marks);
+        state.node_marks.clone_from(&unmarked.contents.node_marks);
         let Painter { stage, frame, .. } =
             if is_plain { painter } else { Painter::usual(state.stage()) };
 
@@ -247,13 +238,13 @@ impl Drawing {
         }
         // The tally and the logs change together with the headline that is about them.
         if self.turns.is_due(Region::Words) {
-            self.draw_beside(state, scene, (stage, kind, &layout), (&picture.emphasis, highlights));
+            self.draw_beside(state, scene, (stage, kind, &layout), (&picture, highlights));
         }
         let options = &state.view_options;
         let selected = options.selected_node();
         let params = StageParams { frame: self.frame, clock, selected, beside: kind };
         let message = options.selected.and_then(Target::message);
-        let focus = highlights.focus.iter().filter(|_| scene.extras.message.is_none());
+        let focus = highlights.focus.iter().filter(|_| scene.message.is_none());
         let named = highlights.lit.iter().chain(focus).find_map(|it| it.message());
         let playback = &state.playback;
         let is_moving = playback.is_running() && !playback.reduced_motion;
@@ -279,9 +270,9 @@ impl Drawing {
     fn draw_beside(
         &mut self,
         state: &LabState,
-        scene: &Rc<Scene>,
+        scene: &Rc<ShownScene>,
         (stage, kind, layout): (&Stage, Beside, &Layout),
-        (emphasis, highlights): (&Emphasis, &Highlights),
+        (picture, highlights): (&PictureSpec, &Highlights),
     ) {
         let edge = self.roll_marks.as_ref().map(|_| layout.rows.log.1);
         let key = (
@@ -301,38 +292,40 @@ impl Drawing {
         self.data = data.flatten().map(|(shapes, frame)| (Rc::new(shapes), frame));
 
         // During playback the view model has no previous scene, so the scene that was drawn last is used instead.
-        let drawn = self.beside_of.as_ref().map(|(scene, ..)| scene);
-        let before = state.run.shown.before.as_ref().or(drawn);
-        let before = before.filter(|before| before.step + 1 == scene.step);
-        let before = before.map(|before| emphasized(before, emphasis));
+        let drawn = self.beside_of.as_ref().map(|(scene, ..)| scene.clone());
+        let before = state.run.shown.before.clone().map(|before| Rc::new(picture.show(before)));
+        let before = before.or(drawn).filter(|before| before.step + 1 == scene.step);
         let seen = Seen { selected: key.2, before: before.as_deref() };
         let mut beside = (stage.beside)(scene, layout, seen);
         self.roll_marks.iter().for_each(|it| it.clear_rows(&mut beside));
         highlights.apply(&mut beside);
         self.beside = Rc::new(beside);
-        let described = if self.plain_height().is_some() { scene } else { state.on_stage().0 };
-        self.description = (stage.describe)(described);
+        self.description = if scene.spec.is_plain {
+            (stage.describe)(scene)
+        } else {
+            (stage.describe)(&ShownScene::of(state.on_stage().0.clone()))
+        };
         self.beside_of = Some(key);
     }
 
     /// The chosen picture as it is in the reader's view, or on a slide.
-    fn picture_for_view(&self, state: &LabState) -> Description {
+    fn picture_for_view(&self, state: &LabState) -> PictureSpec {
         let options = &state.view_options;
         let mut picture = match options.view == View::Stage || options.is_presenting {
             true => self.chosen.clone().of_cluster(),
-            false => Description::full(self.chosen.emphasis.clone()),
+            false => self.chosen.clone().in_full(),
         };
-        picture.emphasis.is_on_slide |= options.is_presenting;
-        picture.emphasis.favors_logs |= options.is_presenting;
-        picture.emphasis.has_outlines = options.shows_quorums;
+        picture.is_on_slide |= options.is_presenting;
+        picture.favors_logs |= options.is_presenting;
+        picture.has_outlines = options.shows_quorums;
         let hides_dials = self.size.is_narrow() && options.panel.is_some();
-        picture.emphasis.has_dials = !state.dials().is_empty() && !hides_dials;
-        picture.emphasis.is_lean = state.has_lab_bar && !state.reader.is_on();
+        picture.has_dials = !state.dials().is_empty() && !hides_dials;
+        picture.is_lean = state.has_lab_bar && !state.reader.is_on();
         picture
     }
 
     /// Assembles the picture once for each scene, instead of once for each frame.
-    fn assemble(&mut self, state: &LabState, picture: &Description) -> (Rc<Scene>, Painter) {
+    fn assemble(&mut self, state: &LabState, picture: &PictureSpec) -> (Rc<ShownScene>, Painter) {
         let (source, _) = state.on_stage();
         let room = self.size;
         let cached =
@@ -341,9 +334,9 @@ impl Drawing {
             });
 
         let staged = cached.unwrap_or_else(|| {
-            let assembled = picture.assemble(state.run.session(), Scene::clone(source));
+            let assembled = picture.assemble(state.run.session(), source.clone());
             self.frame = assembled.frame_for(room);
-            let Assembled { scene, painter, .. } = assembled;
+            let Assembled { scene, painter } = assembled;
             let height = painter.natural_frame.map(|frame| frame(&scene, room.width).height);
             Staged {
                 inputs: (source.clone(), picture.clone(), room),

@@ -1,7 +1,7 @@
 //! Draws a headline in which each node's name looks like that node. The names remain text.
 
 use quorarium_core::picture::layouts::plain::{Mention, mentions};
-use quorarium_core::scene::plain_contents::NodeMark;
+use quorarium_core::picture::shown::contents::NodeMark;
 use std::ops::Range;
 use yew::prelude::*;
 

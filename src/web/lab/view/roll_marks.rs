@@ -5,15 +5,15 @@ use quorarium_core::explain::stall::RollCall;
 use quorarium_core::picture::Shape;
 use quorarium_core::picture::layouts::roll_call;
 use quorarium_core::picture::parts::layout::Layout;
-use quorarium_core::scene::Scene;
+use quorarium_core::picture::shown::ShownScene;
 use std::rc::Rc;
 
 #[derive(Clone, Copy)]
 pub(super) struct Code {
-    focused: fn(&Scene, &RollCall) -> Scene,
-    make_room: fn(&Scene, &RollCall, &mut Layout),
+    focused: fn(&ShownScene, &RollCall) -> ShownScene,
+    make_room: fn(&ShownScene, &RollCall, &mut Layout),
     clear_rows: fn(&mut Vec<Shape>),
-    add_marks: fn(&Scene, &RollCall, &Layout, &[Shape], &mut Vec<Shape>),
+    add_marks: fn(&ShownScene, &RollCall, &Layout, &[Shape], &mut Vec<Shape>),
 }
 
 pub(super) const CODE: Code = Code {
@@ -27,18 +27,18 @@ pub(super) const CODE: Code = Code {
 pub(super) struct RollMarks {
     code: Code,
     call: Rc<RollCall>,
-    plain: Rc<Scene>,
+    plain: Rc<ShownScene>,
     /// True if the logs decide the votes, so that they matter more than the labels.
     keeps_logs: bool,
     /// The plain scene with the roll call's tally.
-    pub scene: Rc<Scene>,
+    pub scene: Rc<ShownScene>,
 }
 
 impl RollMarks {
     /// The marks for the scene on the stage. While a step is animated, that scene is too old to have any.
     pub fn of(
         state: &LabState,
-        plain: &Rc<Scene>,
+        plain: &Rc<ShownScene>,
         code: Code,
         cached: Option<RollMarks>,
     ) -> Option<RollMarks> {

@@ -17,6 +17,7 @@ use quorarium_core::picture::layouts::space_time::Arrangement;
 use quorarium_core::picture::layouts::timeline::{self, Timeline, stops};
 use quorarium_core::picture::marks::quorum;
 use quorarium_core::picture::parts::layout::Layout;
+use quorarium_core::picture::shown::ShownScene;
 use quorarium_core::picture::{Frame, Shape};
 use quorarium_core::scene::Scene;
 use quorarium_core::scene::space_time::LaneEvent;
@@ -36,7 +37,7 @@ const SEARCHED: u64 = 40;
 #[derive(Clone, Copy)]
 pub struct Look {
     /// Brings the pictures up to date with the scene on the stage.
-    pub prepare: fn(&mut ViewCache, &mut LabState, &Rc<Scene>, &Layout),
+    pub prepare: fn(&mut ViewCache, &mut LabState, &Rc<ShownScene>, &Layout),
     /// Draws the space-time view or the tables. The `NodeRef` is used to measure the space for the diagram.
     pub view: fn(&ViewCache, &LabState, Frame, &NodeRef, Html) -> Html,
     /// Draws the panel if it is open. The `NodeRef` is used to scroll the list of steps.
@@ -58,7 +59,7 @@ lazy!(CODE: Look, views, STYLE, Look {
     roll_marks: roll_marks::CODE,
 });
 
-fn prepare(views: &mut ViewCache, state: &mut LabState, scene: &Rc<Scene>, layout: &Layout) {
+fn prepare(views: &mut ViewCache, state: &mut LabState, scene: &Rc<ShownScene>, layout: &Layout) {
     let options = &state.view_options;
     let inputs = (options.view, layout.frame, state.arrangement(), options.shows_past);
     if !views.view_of.as_ref().is_some_and(|(of, with)| Rc::ptr_eq(of, scene) && *with == inputs) {
@@ -117,7 +118,7 @@ pub struct ViewCache {
     pub quorums: Vec<Shape>,
     /// The Why panel's element, which is scrolled to the top for each new explanation.
     pub reasons: NodeRef,
-    view_of: Option<(Rc<Scene>, ViewInputs)>,
+    view_of: Option<(Rc<ShownScene>, ViewInputs)>,
     width: u32,
     hovered: Option<(u64, String)>,
 }
@@ -168,7 +169,7 @@ impl ViewCache {
         ));
     }
 
-    fn draw_diagram(&mut self, state: &LabState, scene: &Scene, frame: Frame) {
+    fn draw_diagram(&mut self, state: &LabState, scene: &ShownScene, frame: Frame) {
         let session = state.run.session();
         let shows_past = state.view_options.shows_past;
         let past = shows_past.then(|| causal_past(&session.records(), scene.step));

@@ -4,9 +4,9 @@ use super::pinning::Anchor;
 use crate::web::icons;
 use crate::web::lab::state::LabState;
 use crate::web::widgets::icon::icon;
-use quorarium_core::picture::layouts::description::Description;
 use quorarium_core::picture::layouts::invitation::is_on_links;
 use quorarium_core::picture::parts::target::Target;
+use quorarium_core::picture::spec::PictureSpec;
 use quorarium_core::scenario::phrase::NodeVerb;
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::services::recipe::resource;
@@ -25,7 +25,7 @@ pub struct Tag {
 }
 
 /// The tags of a move. The one that continues the story comes first.
-pub fn of_invitation(invited: &InvitedMove, state: &LabState, picture: &Description) -> Vec<Tag> {
+pub fn of_invitation(invited: &InvitedMove, state: &LabState, picture: &PictureSpec) -> Vec<Tag> {
     let on_links = is_on_links(invited, picture, state.run.session().world());
     let tag = |offered: &InvitedMove, is_main| {
         let action = &offered.action;

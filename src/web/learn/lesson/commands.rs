@@ -207,7 +207,7 @@ impl LabLesson {
         let (origin, end) = (reading.origin(), session.position());
         let origin = origin.filter(|_| !reading.player.has_strayed(session));
         let glide = origin.and_then(|origin| Glide::after(origin.time, &session.scene()));
-        let glide = glide.filter(|_| reading.shown().description(session).is_plain());
+        let glide = glide.filter(|_| reading.shown().picture_spec(session).is_plain);
 
         self.has_movement = glide.is_some() || origin.is_some_and(|origin| origin.position < end);
         self.glide = glide.filter(|_| plays && !state.playback.reduced_motion);

@@ -15,6 +15,7 @@ use quorarium_core::lesson::player::{LessonPlayer, Pending, statements};
 use quorarium_core::lesson::{Control, Detail};
 use quorarium_core::link::View;
 use quorarium_core::picture::parts::target::Target;
+use quorarium_core::picture::spec::CitedEntry;
 use quorarium_core::scenario::picture_parts::PicturePart;
 use quorarium_core::scene::consequences::{rules_off_label, violations_label};
 use quorarium_engine::protocol::invariant;
@@ -24,7 +25,7 @@ use yew::prelude::*;
 impl LabLesson {
     /// True if a figure takes the place of the logs. Only the plain picture leaves that room free.
     pub(super) fn figure_replaces_logs(&self) -> bool {
-        self.part.reading.player.style().figure_replaces_logs && self.lab.drawing.chosen.is_plain()
+        self.part.reading.player.style().figure_replaces_logs && self.lab.drawing.chosen.is_plain
     }
 
     /// The classes with which the style sheets hide parts of the picture.
@@ -97,9 +98,9 @@ impl LabLesson {
 
         // The plain picture names a violation itself.
         let picture = &self.lab.drawing.chosen;
-        let names_violations = !picture.is_plain()
+        let names_violations = !picture.is_plain
             && !is_asking
-            && !picture.emphasis.hides_violations
+            && !picture.hides_violations
             && !self.part.hides(Detail::Invariants);
         let broken = shown.scene.broken.iter().filter(|_| names_violations);
         let broken = Vec::from_iter(broken.map(|name| invariant::title(name)));
@@ -171,11 +172,11 @@ impl LabLesson {
         let is_introduction =
             Overview::ALL.iter().any(|overview| overview.id == self.part.lesson.id);
 
-        let mut picture = shown.description(session);
+        let mut picture = shown.picture_spec(session);
         let mut pointed_at = Vec::from_iter(self.looked_at);
         if !is_replaying && !reading.is_in_what_if() {
             pointed_at.extend(reading.pointed_at(session));
-            picture.label(reading.labels(session));
+            picture.labels = reading.labels(session);
         }
         state.hands_on.hides_timers = !picture.shows(PicturePart::Timers) && is_introduction;
         state.hands_on.wording = match is_introduction {
@@ -183,12 +184,16 @@ impl LabLesson {
             false if shown.shows_latency() => Wording::Timed,
             false => Wording::Technical,
         };
-        picture.cite(&pointed_at);
-        picture.emphasis.hides_violations |= reading.player.emphasis().hides_violations;
+        picture.cited_entries.extend(pointed_at.iter().filter_map(|target| match *target {
+            Target::Cell(node, index) => Some(CitedEntry { node, index }),
+            _ => None,
+        }));
+        picture.hides_violations |= reading.player.hides_violations();
         if reading.is_in_what_if() || state.excursion.is_what_if() {
             picture = picture.for_what_if();
         } else if is_replaying {
-            picture.show_messages();
+            // A stop may hide the messages, but the movement toward it consists of them.
+            picture.parts.set(PicturePart::Messages, true);
         }
 
         appearance.highlights.lit = pointed_at.into_iter().map(in_picture).collect();

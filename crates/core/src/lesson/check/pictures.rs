@@ -4,9 +4,10 @@
 use crate::lesson::Block;
 use crate::lesson::player::{LessonPlayer, Pending, PlayError, ShownBlock};
 use crate::picture::layouts::invitation;
-use crate::picture::marks::emphasis::Emphasis;
+use crate::picture::spec::PictureSpec;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scene::Scene;
+use crate::scene::subject::last_index;
 use crate::session::resolving::moves::InvitedMove;
 use crate::session::running::simulation::Simulation;
 
@@ -19,7 +20,7 @@ pub(super) struct Pictures {
 
 struct Applied {
     block: usize,
-    emphasis: Emphasis,
+    emphasis: PictureSpec,
     /// Why its subject has been missing at every pause so far.
     no_subject: Option<String>,
     /// The same for its count and its extras.
@@ -34,20 +35,20 @@ impl Pictures {
         let Some(scene) = session.scene() else { return };
         if let Some(last) = self.applied.last_mut() {
             last.no_subject = last.no_subject.take().and(no_subject(&last.emphasis, &scene));
-            last.no_count = last.no_count.take().and(last.emphasis.absence(&scene));
+            last.no_count = last.no_count.take().and(no_count(&last.emphasis, &scene));
         }
 
         let is_current = |seen: &ShownBlock| matches!(seen, ShownBlock::Plain(Block::Picture(it)) if std::ptr::eq(it, picture));
         if let Some(block) = player.seen().iter().position(is_current)
             && self.applied.last().is_none_or(|last| last.block != block)
             && let Ok(emphasis) = picture.emphasis()
-            && emphasis.check(&scene).is_ok()
+            && emphasis.tallied().unknown_node(&scene).is_none()
         {
             let no_subject = no_subject(&emphasis, &scene);
             self.applied.push(Applied {
                 block,
                 no_subject,
-                no_count: emphasis.absence(&scene),
+                no_count: no_count(&emphasis, &scene),
                 emphasis,
             });
         }
@@ -60,7 +61,7 @@ impl Pictures {
             && let Some((offer, statement)) = player.invitation()
             && let Some(invited) = InvitedMove::new(offer, &statement, session)
         {
-            for message in invitation::notes(&invited, &player.description(session), session) {
+            for message in invitation::notes(&invited, &player.picture_spec(session), session) {
                 let error = Diagnostic::of_line(1, message);
                 self.notes.push(PlayError { part: player.part(), block: Some(block), error });
             }
@@ -88,6 +89,15 @@ impl Applied {
     }
 }
 
-fn no_subject(emphasis: &Emphasis, scene: &Scene) -> Option<String> {
+fn no_subject(emphasis: &PictureSpec, scene: &Scene) -> Option<String> {
     emphasis.subject.as_ref()?.problem(scene)
+}
+
+/// The reason why the chosen count or index is not in a scene's picture.
+fn no_count(emphasis: &PictureSpec, scene: &Scene) -> Option<String> {
+    if let Some(why) = emphasis.count.absence(scene) {
+        return Some(format!("the count is not in the picture: {why}"));
+    }
+    let index = emphasis.index.filter(|index| *index > last_index(scene.nodes.iter()))?;
+    Some(format!("index {index} is not in the picture: no log is that long"))
 }

@@ -3,8 +3,8 @@
 use super::super::prose::{Inline, plain};
 use super::super::{Block, Control, Picture};
 use super::blocks::BlockReader;
+use crate::lesson::picture::ABOUT;
 use crate::picture::charts::diagram::{DIAGRAMS, Diagram};
-use crate::picture::marks::emphasis::ABOUT;
 use crate::scenario::word::did_you_mean;
 use quorarium_engine::protocol::profile::Workload;
 use quorarium_engine::wording::and_list;
@@ -32,9 +32,9 @@ impl BlockReader<'_> {
         let mut show = self.extras(show, &hide, line + 1);
         show.extend(about.map(|subject| format!("{ABOUT}{subject}")));
         let picture = Picture { count, show };
-        let checked = picture.emphasis().and_then(|emphasis| {
+        let checked = picture.emphasis().and_then(|_| {
             let Some(cluster) = &self.cluster else { return Ok(()) };
-            match (cluster.scene(), emphasis.range()) {
+            match (cluster.scene(), picture.range()) {
                 (Some(_), Some(_)) => Err("only a Multi-Raft picture can show a range".to_string()),
                 (None, _)
                     if !picture.count.is_empty()

@@ -7,13 +7,14 @@ use crate::lesson::picture::{NODE, VARIABLE, WITH, WITHOUT};
 use crate::lesson::prose::plain;
 use crate::lesson::{Block, Detail, Part};
 use crate::picture::layouts::plain::variables::Source;
+use crate::picture::shown::ShownScene;
+use crate::picture::spec::named::log_owner;
 use crate::scenario::drawing::{PictureChoice, PictureKind};
 use crate::scenario::picture_parts;
 use crate::scenario::statement::Statement;
 use crate::scenario::word::did_you_mean;
 use crate::scene::Scene;
 use crate::scene::picture_choice::subject_parts;
-use crate::scene::plain_settings::log_owner;
 use quorarium_engine::sim::history::AnnotationKind;
 
 const VARIABLES_MAX: usize = 2;
@@ -116,7 +117,7 @@ fn shown(word: &str, scene: &Scene) -> Result<String, String> {
     };
     if let Some(part) = picture_parts::PicturePart::named(word) {
         let (has_kubernetes, has_members) =
-            (scene.kubectl().is_some(), !scene.outlines().is_empty());
+            (scene.kubectl().is_some(), !ShownScene::of(scene.clone()).outlines().is_empty());
         let available = subject_parts(scene.picture, scene.leadership, has_kubernetes, has_members);
         part.check_available(&available)?;
     }

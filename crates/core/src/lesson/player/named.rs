@@ -3,8 +3,8 @@
 use super::{LessonPlayer, Outcome, ShownBlock};
 use crate::lesson::Block;
 use crate::lesson::prose::{Inline, LinkTarget, Text, plain, targets};
+use crate::picture::spec::named::{field_names, named_indexes};
 use crate::scenario::subject::Subject;
-use crate::scene::plain_settings::{field_names, named_indexes};
 
 impl LessonPlayer {
     /// The blocks about the present state of the run.

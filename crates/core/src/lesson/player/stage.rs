@@ -5,8 +5,8 @@ use super::super::{Block, Control, Detail, Picture};
 use super::{LessonPlayer, Pending, ShownBlock};
 use crate::lesson::overview::belongs_to_caption;
 use crate::link::View;
-use crate::picture::marks::emphasis::Emphasis;
 use crate::picture::parts::target::Target;
+use crate::picture::spec::PictureSpec;
 use crate::session::Session;
 use quorarium_engine::multi_raft::descriptor::RangeId;
 
@@ -37,22 +37,27 @@ impl LessonPlayer {
         })
     }
 
-    /// The count and the extras of the stage. Words that this release does not know leave the stage as it is.
-    pub fn emphasis(&self) -> Emphasis {
-        self.emphasis_of(self.picture())
+    /// The subject and the count. Words that this release does not know leave the stage as it is.
+    pub(super) fn emphasis_of(&self, picture: Option<&Picture>, session: &Session) -> PictureSpec {
+        let chosen = picture.and_then(|chosen| chosen.emphasis().ok()).unwrap_or_default();
+        let hides = |detail| self.lesson.parts[self.part].hides.contains(&detail);
+        PictureSpec {
+            subject: chosen.subject.clone().or_else(|| self.named_message()),
+            favors_logs: true,
+            has_outlines: self.outlines_quorums(),
+            hides_violations: self.hides_violations(),
+            hides_epochs: match session.world().protocol().profile().vocabulary.letter {
+                "T" => hides(Detail::Terms),
+                "#" => hides(Detail::Stamps),
+                _ => false,
+            },
+            ..chosen
+        }
     }
 
-    pub(super) fn emphasis_of(&self, picture: Option<&Picture>) -> Emphasis {
-        let mut emphasis = picture.and_then(|chosen| chosen.emphasis().ok()).unwrap_or_default();
-        emphasis.subject = emphasis.subject.take().or_else(|| self.named_message());
-        (emphasis.favors_logs, emphasis.has_outlines) = (true, self.outlines_quorums());
-        let badges = [(Detail::Terms, "T"), (Detail::Stamps, "#")].into_iter();
-        let hidden =
-            badges.filter(|(detail, _)| self.lesson.parts[self.part].hides.contains(detail));
-        emphasis.hidden_badges = hidden.map(|(_, letter)| letter).collect();
-        emphasis.hides_violations =
-            self.shows_history() && matches!(self.pending(), Pending::Question(_));
-        emphasis
+    /// True while a question about the clients' history is open, whose answer the tag of a violation would give away.
+    pub fn hides_violations(&self) -> bool {
+        self.shows_history() && matches!(self.pending(), Pending::Question(_))
     }
 
     /// The view that the author has chosen for this place.
@@ -62,7 +67,7 @@ impl LessonPlayer {
 
     /// The range whose replicas a Multi-Raft picture marks.
     pub fn range(&self) -> Option<RangeId> {
-        self.emphasis().range().map(RangeId)
+        self.picture()?.range()
     }
 
     /// True if the latency of the last write is broken down next to the stage.

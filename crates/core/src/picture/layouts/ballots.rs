@@ -18,8 +18,8 @@ use crate::picture::parts::layout::{Beside, Layout};
 use crate::picture::parts::pen::Pen;
 use crate::picture::parts::viewpoint::Seen;
 use crate::picture::parts::{partition, tally};
+use crate::picture::shown::ShownScene;
 use crate::picture::{Frame, Shape};
-use crate::scene::Scene;
 use plan::Plan;
 use quorarium_engine::protocol::inspect::{BallotCell, BallotRow, RequestStatus};
 use quorarium_engine::translation::tr;
@@ -32,14 +32,14 @@ pub static BALLOTS: Stage = Stage {
     lanes: |_| Vec::new(),
 };
 
-fn layout(scene: &Scene, frame: Frame, _: Beside) -> Layout {
+fn layout(scene: &ShownScene, frame: Frame, _: Beside) -> Layout {
     let layout = partition::grouped(scene, frame, &|it| Plan::new(scene, it).layout());
     let mut pen = Pen::default();
     labels::draw(&Plan::new(scene, layout.frame), &layout, &mut pen);
     Layout { labels: vec![pen.into_group("network-labels")], ..layout }
 }
 
-fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
+fn beside(scene: &ShownScene, layout: &Layout, seen: Seen) -> Vec<Shape> {
     let plan = Plan::new(scene, layout.frame);
     let mut pen = Pen::default();
     table::draw(&plan, layout, seen.before, &mut pen);
@@ -52,7 +52,7 @@ fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
 }
 
 /// The indexes of the acceptors.
-fn acceptors(scene: &Scene) -> impl Iterator<Item = usize> {
+fn acceptors(scene: &ShownScene) -> impl Iterator<Item = usize> {
     let is_acceptor = |at: &usize| scene.nodes[*at].part.is_some_and(|part| part.sized);
     (0..scene.nodes.len()).filter(is_acceptor)
 }
@@ -71,7 +71,7 @@ fn abbreviated(value: &str, width: i32) -> String {
 }
 
 /// Describes all ballots as text.
-fn describe(scene: &Scene) -> String {
+fn describe(scene: &ShownScene) -> String {
     let name = |place: usize| scene.nodes.get(place).map_or("", |node| &node.name);
     let ballot = |row: &BallotRow| {
         let asks = match &row.value {

@@ -14,8 +14,10 @@ use crate::picture::parts::table::has_logs;
 use crate::picture::parts::target::Target;
 use crate::picture::parts::viewpoint::Seen;
 use crate::picture::parts::{count, tally};
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Form, Point, Shape};
-use crate::scene::{NodeScene, Scene};
+use crate::scenario::subject::Counted;
+use crate::scene::NodeScene;
 use columns::{Column, ShownCertificate};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::headline::Count;
@@ -30,18 +32,19 @@ fn of(node: &NodeScene) -> &[Signatures] {
 }
 
 /// The selected node's count, or else the headline's. A key moment's own step keeps its count.
-fn tally_of<'s>(scene: &'s Scene, seen: Seen) -> Option<&'s Count> {
+fn tally_of<'s>(scene: &'s ShownScene, seen: Seen) -> Option<&'s Count> {
     let is_decided_now = scene.moment.as_ref().is_some_and(|it| it.is_now);
-    let is_free = !is_decided_now && !scene.extras.hides_count && scene.extras.kind.is_none();
+    let is_chosen = matches!(scene.spec.tallied().counted, Counted::Kind(_));
+    let is_free = !is_decided_now && !scene.hides_count && !is_chosen;
     let is_selected = |it: &&Count| it.owner.map(|it| Target::Node(it.index())) == seen.selected;
 
-    let mut counts = scene.extras.counts.iter().filter(|it| is_free && it.owner.is_some());
+    let mut counts = scene.counts.iter().filter(|it| is_free && it.owner.is_some());
     let selected = counts.find(is_selected);
     let headline = scene.count.as_ref();
     selected.filter(|it| !headline.is_some_and(|own| own.is_same_as(it))).or(headline)
 }
 
-fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
+fn beside(scene: &ShownScene, layout: &Layout, seen: Seen) -> Vec<Shape> {
     if !has_logs(layout.beside) {
         return (RING.beside)(scene, layout, seen);
     }
@@ -82,7 +85,7 @@ fn heading(column: &Column, counted: Option<&Count>, layout: &Layout) -> Shape {
 }
 
 /// Draws a node's certificates. The one that a key moment is about is highlighted.
-fn row(scene: &Scene, layout: &Layout, place: usize, columns: &[Column]) -> Shape {
+fn row(scene: &ShownScene, layout: &Layout, place: usize, columns: &[Column]) -> Shape {
     let node = &scene.nodes[place];
     let decisive = scene.count.as_ref().filter(|it| {
         scene.moment.is_some() && it.owner == Some(NodeId(place as u8)) && it.client.is_none()
@@ -113,7 +116,7 @@ fn row(scene: &Scene, layout: &Layout, place: usize, columns: &[Column]) -> Shap
 }
 
 /// Describes a node's certificates as text.
-fn words(scene: &Scene, node: &NodeScene, subjects: &[ShownCertificate]) -> String {
+fn words(scene: &ShownScene, node: &NodeScene, subjects: &[ShownCertificate]) -> String {
     let one = |&Signatures { title, signers, needed, .. }: &Signatures| {
         let names =
             Vec::from_iter(signers.iter().map(|it| &*scene.nodes[it.index()].name)).join(", ");
@@ -129,7 +132,7 @@ fn words(scene: &Scene, node: &NodeScene, subjects: &[ShownCertificate]) -> Stri
     Vec::from_iter(certificates.filter(|it| !it.signers.is_empty()).map(one)).join(" ")
 }
 
-fn describe(scene: &Scene) -> String {
+fn describe(scene: &ShownScene) -> String {
     let subjects = columns::subjects(scene, scene.count.as_ref());
     let certificates =
         scene.nodes.iter().map(|node| words(scene, node, &subjects)).filter(|it| !it.is_empty());

@@ -17,6 +17,7 @@ use crate::picture::parts::partition;
 use crate::picture::parts::pen::Pen;
 use crate::picture::parts::target::Target;
 use crate::picture::parts::viewpoint::Seen;
+use crate::picture::shown::ShownScene;
 use crate::picture::{Frame, Shape};
 use crate::scene::Scene;
 use crate::services::etcd::view::View;
@@ -44,7 +45,7 @@ fn view(scene: &Scene) -> &View {
         .unwrap_or_else(|| unreachable!("this stage is for etcd"))
 }
 
-fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
+fn layout(scene: &ShownScene, frame: Frame, beside: Beside) -> Layout {
     match scene.kubectl() {
         Some(kubectl) => {
             partition::grouped(scene, frame, &|it| Plan::new(scene, it, kubectl).layout(beside))
@@ -53,7 +54,7 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
     }
 }
 
-fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
+fn beside(scene: &ShownScene, layout: &Layout, seen: Seen) -> Vec<Shape> {
     match scene.kubectl() {
         Some(kubectl) => {
             let plan = Plan::new(scene, layout.frame, kubectl);
@@ -78,7 +79,7 @@ fn beside_kubernetes(plan: &Plan, layout: &Layout, seen: Seen) -> Vec<Shape> {
         logs::draw(plan, selected, layout.beside == Beside::All, &mut key, &mut pen);
     }
 
-    if !plan.scene.extras.is_lean || has_class(&pen.0, "pod") {
+    if !plan.scene.spec.is_lean || has_class(&pen.0, "pod") {
         kubernetes::explain(&mut key);
     }
     pen.0.extend(key.shape(plan.whole.left, plan.whole.right, plan.frame));
@@ -95,12 +96,12 @@ fn id(place: usize) -> NodeId {
 }
 
 /// The view's notes about a node.
-fn notes(scene: &Scene, place: usize) -> Vec<&str> {
+fn notes(scene: &ShownScene, place: usize) -> Vec<&str> {
     let notes = view(scene).notes.iter().filter(|(node, _)| *node == id(place));
     notes.map(|(_, note)| &**note).collect()
 }
 
 /// The entry that created a revision, as a click target in the leader's log, or else in the first member's log.
-fn entry_of(scene: &Scene, revision: u64) -> Option<Target> {
+fn entry_of(scene: &ShownScene, revision: u64) -> Option<Target> {
     Some(Target::Cell(scene.leader().unwrap_or(0), view(scene).commit_of(revision)?.0))
 }

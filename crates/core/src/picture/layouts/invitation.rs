@@ -1,8 +1,8 @@
 //! Tells an author about an invitation that the picture or the main button cannot show well.
 
-use super::description::Description;
 use crate::picture::parts::layout::Beside;
 use crate::picture::parts::target::Target;
+use crate::picture::spec::PictureSpec;
 use crate::picture::{Frame, Point};
 use crate::scenario::picture_parts::PicturePart;
 use crate::session::Session;
@@ -18,7 +18,7 @@ const LABEL_MAX: usize = 36;
 const STAGE: Frame = Frame { width: 846, height: 389 };
 
 /// What is wrong with a move in the picture of its stop. The move works anyway, so none of this is an error.
-pub fn notes(invited: &InvitedMove, picture: &Description, session: &Session) -> Vec<String> {
+pub fn notes(invited: &InvitedMove, picture: &PictureSpec, session: &Session) -> Vec<String> {
     let (mut notes, statement) = (Vec::new(), &invited.statement);
     let letters = width_in_letters(&invited.label);
     if letters > LABEL_MAX {
@@ -46,9 +46,9 @@ pub fn notes(invited: &InvitedMove, picture: &Description, session: &Session) ->
 }
 
 /// True if the tag of a cut or of its repair stands on the links, and false if it stands on a node.
-pub fn is_on_links(invited: &InvitedMove, picture: &Description, world: &World) -> bool {
+pub fn is_on_links(invited: &InvitedMove, picture: &PictureSpec, world: &World) -> bool {
     // These parts have no ring, between whose nodes a straight line could run.
-    let has_bands = picture.is_plain()
+    let has_bands = picture.is_plain
         && PicturePart::SUBJECTS
             .iter()
             .any(|part| *part != PicturePart::Tree && picture.shows(*part));
@@ -63,7 +63,7 @@ pub fn is_on_links(invited: &InvitedMove, picture: &Description, world: &World) 
 }
 
 /// True if a straight line separates the nodes of two sides.
-fn are_apart(sides: [NodeSet; 2], picture: &Description, session: &Session) -> bool {
+fn are_apart(sides: [NodeSet; 2], picture: &PictureSpec, session: &Session) -> bool {
     let picture = picture.clone().of_cluster().assemble(session, session.scene());
     let shapes = picture.shapes(picture.frame_for(STAGE), Beside::All, None);
     let [near, far] = sides.map(|side| {

@@ -3,14 +3,14 @@
 use crate::picture::marks::quorum;
 use crate::picture::parts::key::voters::{class, outlines, words};
 use crate::picture::parts::layout::{Layout, count};
+use crate::picture::shown::ShownScene;
 use crate::picture::{Form, Point, Shape};
-use crate::scene::Scene;
 
 /// The distance from a node's timer to the first outline, and from one outline to the next.
 const FIRST_GAP: i32 = 10;
 const GAP: i32 = 55;
 
-pub(super) fn shapes(scene: &Scene, layout: &Layout) -> Vec<Shape> {
+pub(super) fn shapes(scene: &ShownScene, layout: &Layout) -> Vec<Shape> {
     let outlines = outlines(scene);
     let mut all = Vec::new();
     for (index, outline) in outlines.iter().enumerate() {

@@ -1,12 +1,12 @@
 //! The plain picture: a few large nodes, their clients and their logs, and a card for the message that matters.
 //!
-//! The scene's settings say which parts it has. `plan` gives everything its place,
+//! The spec says which parts it has. `plan` gives everything its place,
 //! in a `ring`, in `columns` or in `rows`. The other modules draw at those places. `subjects` draws what the story is about instead
 //! of the logs.
 //!
 //! To add a part, give it a variant of `PicturePart` and a word in `NAMED`, and add it to `Parts::BASIC` or `PLAIN` if it is on by
 //! default. Draw it wherever `scene.shows` it, and add a row to the table in `docs/pictures.md`. If it needs something from the run
-//! that a scene does not have, collect that in `scene/plain_contents.rs`.
+//! that a scene does not have, collect that in `picture/shown/contents.rs`.
 
 mod card;
 pub(in crate::picture) mod clients;
@@ -42,9 +42,9 @@ use super::stage::{Painter, Stage};
 use crate::picture::parts::layout::{Layout, tenths};
 use crate::picture::parts::message::Flights;
 use crate::picture::parts::viewpoint::StageParams;
+use crate::picture::shown::ShownScene;
 use crate::picture::{Frame, Shape};
 use crate::scenario::picture_parts::PicturePart;
-use crate::scene::Scene;
 use crate::session::Session;
 use messages::Messages;
 use plan::Plan;
@@ -73,33 +73,33 @@ static STAGE: Stage = Stage {
     lanes: |_| Vec::new(),
 };
 
-/// Adds what the settings of a scene ask for, once it has its emphasis.
-pub(super) fn prepare(scene: &mut Scene, session: &Session) -> Painter {
+/// Adds what the spec asks for, and turns off the parts that this cluster cannot have.
+pub(super) fn prepare(scene: &mut ShownScene, session: &Session) -> Painter {
     let has_indexes = scene.shows(PicturePart::Indexes) && scene.has_log;
-    scene.extras.settings.parts.set(PicturePart::Indexes, has_indexes);
+    scene.spec.parts.set(PicturePart::Indexes, has_indexes);
 
     subjects::prepare(scene, session);
 
-    scene.extras.contents.words = session.renamed_words();
-    scene.extras.contents.node_marks = mentions::marks(scene);
+    scene.contents.words = session.renamed_words();
+    scene.contents.node_marks = mentions::marks(scene);
     PAINTER
 }
 
 /// The frame that a prepared scene needs at this width.
-pub fn natural_frame(scene: &Scene, width: u32) -> Frame {
+pub fn natural_frame(scene: &ShownScene, width: u32) -> Frame {
     let plan = Plan::new(scene, Frame { width, height: 10_000 });
     Frame { width, height: plan.natural_height.unsigned_abs().div_ceil(10) }
 }
 
 /// The smallest frame with the proportions of `room` that holds the picture. The caller scales it to the room.
-fn fitting_frame(scene: &Scene, room: Frame) -> Frame {
+fn fitting_frame(scene: &ShownScene, room: Frame) -> Frame {
     let scaled = |percent: u32| Frame {
         width: room.width * percent / 100,
         height: room.height * percent / 100,
     };
 
     // A slide is read from afar, so its picture is enlarged as far as it fits.
-    let least = if scene.extras.is_on_slide {
+    let least = if scene.spec.is_on_slide {
         (SLIDE_WIDTH * 100).div_ceil(room.width).min(100)
     } else {
         100
@@ -109,16 +109,16 @@ fn fitting_frame(scene: &Scene, room: Frame) -> Frame {
 }
 
 /// True if a frame holds a prepared scene.
-pub(crate) fn fits(scene: &Scene, frame: Frame) -> bool {
+pub(crate) fn fits(scene: &ShownScene, frame: Frame) -> bool {
     Plan::new(scene, frame).height <= tenths(frame.height)
 }
 
 /// Why a prepared scene is drawn in rows at this width, and what its author can do about that.
-pub fn why_rows(scene: &Scene, width: u32) -> Option<String> {
+pub fn why_rows(scene: &ShownScene, width: u32) -> Option<String> {
     Some(Plan::new(scene, Frame { width, height: 10_000 }).obstacle?.advice())
 }
 
-fn describe(scene: &Scene) -> String {
+fn describe(scene: &ShownScene) -> String {
     let mut plan = Plan::new(scene, Frame { width: 1_000, height: 1_000 });
     let clients = match plan.subject {
         Some(subject) => (subject.draw)(&mut plan, scene.now).words(),
@@ -132,7 +132,7 @@ fn describe(scene: &Scene) -> String {
 
 /// The shapes that move, from back to front.
 fn frame(
-    scene: &Scene,
+    scene: &ShownScene,
     layout: &Layout,
     params: StageParams,
     flights: Flights,

@@ -12,8 +12,8 @@ use crate::picture::parts::layout::{
 };
 use crate::picture::parts::partition::{self, Areas};
 use crate::picture::parts::{client, node, rivals, rows, table};
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Frame, Point};
-use crate::scene::Scene;
 use polygon::Polygon;
 use quorarium_engine::protocol::cluster::NodeSet;
 
@@ -38,7 +38,7 @@ const NAME: i32 = 140;
 /// The width that a few nodes leave free for their clients, in a network that can spare it.
 const CLIENTS: i32 = 1_300;
 
-fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
+fn layout(scene: &ShownScene, frame: Frame, beside: Beside) -> Layout {
     let (sides, stacked) = (scene.sides(), table::stacked(scene, frame, beside));
     let usual = stacked.unwrap_or_else(|| table::beside(scene, frame, beside));
     let in_bands = || {
@@ -91,20 +91,20 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
 }
 
 /// The radius of the nodes, unless they have to be smaller to fit.
-fn usual_radius(scene: &Scene, rows: Rows, frame: Frame) -> i32 {
+fn usual_radius(scene: &ShownScene, rows: Rows, frame: Frame) -> i32 {
     let pitch = rows.table.network.bottom / count(scene.nodes.len().max(1));
     let least = if rows.table.is_stacked { 210 } else { 200 };
     (pitch / 3).min(tenths(frame.height) / 16).clamp(least, LARGEST)
 }
 
 /// Half the width, and the height, of the longest name that stands below its node.
-fn long_name(scene: &Scene) -> (i32, i32) {
+fn long_name(scene: &ShownScene) -> (i32, i32) {
     let long_names = scene.nodes.iter().filter(|it| node::is_long(&it.name, 200));
     long_names.map(|it| (node::NAME_BELOW.width(&it.name) / 2, NAME)).max().unwrap_or_default()
 }
 
 /// Lays out the nodes of a network without a partition.
-fn connected(scene: &Scene, frame: Frame, beside: Beside, rows: Rows) -> Layout {
+fn connected(scene: &ShownScene, frame: Frame, beside: Beside, rows: Rows) -> Layout {
     let room = polygon::Room {
         area: rows.table.network,
         size: scene.nodes.len(),
@@ -121,7 +121,7 @@ fn connected(scene: &Scene, frame: Frame, beside: Beside, rows: Rows) -> Layout 
 /// Lays out the nodes of sides that cannot stay in place, above their shared dock: as one ring in each band, or
 /// without bands as one ring in which no two nodes are level, so that walls fit between them.
 fn in_sides(
-    scene: &Scene,
+    scene: &ShownScene,
     frame: Frame,
     beside: Beside,
     (rows, areas): (Rows, Areas),
@@ -158,7 +158,7 @@ fn in_sides(
 
 /// Adds the links to the places of the nodes.
 fn complete(
-    scene: &Scene,
+    scene: &ShownScene,
     frame: Frame,
     beside: Beside,
     (rows, areas): (Rows, Areas),

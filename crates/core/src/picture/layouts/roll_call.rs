@@ -13,6 +13,7 @@ use crate::picture::parts::free_space::FreeSpace;
 use crate::picture::parts::layout::{Beside, Bounds, Layout, SMALL, count};
 use crate::picture::parts::sign::{self, Sign};
 use crate::picture::parts::{links, tally};
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Form, Point, Shape};
 use crate::scene::Scene;
 use quorarium_engine::protocol::cluster::NodeId;
@@ -32,28 +33,28 @@ const LOGS: i32 = 1_600;
 const PROGRAM_CORNER: i32 = 170;
 
 /// The scene with the roll call's count as its only tally, so that the number agrees with the marks.
-pub fn focused(scene: &Scene, call: &RollCall) -> Scene {
+pub fn focused(scene: &ShownScene, call: &RollCall) -> ShownScene {
     let mut scene = scene.clone();
-    let count = call.count.clone().filter(|_| !scene.extras.hides_count);
+    let count = call.count.clone().filter(|_| !scene.hides_count);
     if scene.count != count {
         scene.moment = None;
         scene.count = count;
         emphasis::recount_members(&mut scene);
     }
 
-    scene.extras.rivals.clear();
+    scene.rivals.clear();
     if scene.picture == LabPicture::Certificates {
         // That stage would otherwise show the count of the selected node.
-        scene.extras.counts.clear();
+        scene.counts.clear();
     }
     if scene.has_log {
-        scene.extras.values.get_or_insert(false);
+        scene.values.get_or_insert(false);
     }
     scene
 }
 
 /// Shortens the logs by the room that the labels need. Certificates and transactions cannot spare any.
-pub fn make_room(scene: &Scene, call: &RollCall, layout: &mut Layout) {
+pub fn make_room(scene: &ShownScene, call: &RollCall, layout: &mut Layout) {
     let can_fold = scene.picture != LabPicture::Certificates && !scene.has_transaction();
     if !can_fold || !has_sign_column(layout) || layout.frame.is_narrow() {
         return;
@@ -79,7 +80,7 @@ pub fn clear_rows(beside: &mut Vec<Shape>) {
 
 /// Adds the marks to the shapes of the `network`. A label is left out if it would cover something.
 pub fn add_marks(
-    scene: &Scene,
+    scene: &ShownScene,
     call: &RollCall,
     layout: &Layout,
     beside: &[Shape],
@@ -139,7 +140,7 @@ fn has_sign_column(layout: &Layout) -> bool {
 
 /// The marks that have been placed so far.
 struct Marks<'a> {
-    scene: &'a Scene,
+    scene: &'a ShownScene,
     layout: &'a Layout,
     hue: String,
     room: FreeSpace,

@@ -13,8 +13,8 @@ use crate::picture::parts::pen::Pen;
 use crate::picture::parts::tally;
 use crate::picture::parts::target::Target;
 use crate::picture::parts::viewpoint::Seen;
+use crate::picture::shown::ShownScene;
 use crate::picture::{Frame, Shape};
-use crate::scene::Scene;
 use cluster::Numbering;
 
 /// The width of the data's column, in pixels. The page's console has the same.
@@ -42,14 +42,14 @@ const TALLY: i32 = 420;
 /// What a service adds to its protocol's picture.
 pub(in crate::picture) struct Data {
     /// Draws as much of the data as fits into an area.
-    pub draw: fn(&Scene, Option<Target>, Bounds, &mut Pen),
+    pub draw: fn(&ShownScene, Option<Target>, Bounds, &mut Pen),
     /// The height of the lines that a picture should not leave out.
-    pub least_height: fn(&Scene) -> i32,
+    pub least_height: fn(&ShownScene) -> i32,
     /// True if the data matters more than the logs, in a picture that has no room for both.
-    pub outranks_logs: fn(&Scene) -> bool,
+    pub outranks_logs: fn(&ShownScene) -> bool,
     /// The server that the client with this index talks to, and the words next to that client.
-    pub server_of: fn(&Scene, usize) -> Option<usize>,
-    pub status_of: fn(&Scene, usize) -> String,
+    pub server_of: fn(&ShownScene, usize) -> Option<usize>,
+    pub status_of: fn(&ShownScene, usize) -> String,
 }
 
 /// The stages of a service.
@@ -63,7 +63,7 @@ pub(in crate::picture) struct ServiceStages {
 /// Lays out the cluster and its clients in the whole frame.
 pub(in crate::picture) fn layout(
     data: &Data,
-    scene: &Scene,
+    scene: &ShownScene,
     frame: Frame,
     beside: Beside,
 ) -> Layout {
@@ -73,7 +73,7 @@ pub(in crate::picture) fn layout(
 /// Divides the frame between the cluster and the data.
 pub(in crate::picture) fn layout_with_data(
     data: &Data,
-    scene: &Scene,
+    scene: &ShownScene,
     frame: Frame,
     beside: Beside,
 ) -> Layout {
@@ -110,7 +110,7 @@ pub(in crate::picture) fn layout_with_data(
 
 fn lay_out(
     data: &Data,
-    scene: &Scene,
+    scene: &ShownScene,
     frame: Frame,
     beside: Beside,
     area: Option<Bounds>,
@@ -128,7 +128,7 @@ fn lay_out(
 /// Draws the logs, the tally and the key as the protocol does, and then the data.
 pub(in crate::picture) fn beside(
     data: &Data,
-    scene: &Scene,
+    scene: &ShownScene,
     layout: &Layout,
     seen: Seen,
 ) -> Vec<Shape> {
@@ -169,7 +169,7 @@ fn inside(area: Bounds) -> Bounds {
 /// height does not depend on the data, so that the console's tabs never move.
 pub(in crate::picture) fn column(
     data: &Data,
-    scene: &Scene,
+    scene: &ShownScene,
     selected: Option<Target>,
     stage_height: u32,
 ) -> (Vec<Shape>, Frame) {

@@ -13,9 +13,9 @@ mod legend;
 
 use crate::picture::parts::layout::{Bounds, tenths};
 use crate::picture::parts::{key, tally};
+use crate::picture::shown::ShownScene;
 use crate::picture::{Form, Frame, Shape};
 use crate::scenario::drawing::PictureKind;
-use crate::scene::Scene;
 use crate::scene::space_time::SpaceTime;
 use crate::scene::space_time::rounds::{Column, columns};
 use crate::session::Session;
@@ -83,7 +83,7 @@ pub fn section(session: &Session, step: u64, width: u32, arrangement: Arrangemen
 /// `past`, everything outside it is faded.
 pub fn picture(
     weave: &SpaceTime,
-    scene: &Scene,
+    scene: &ShownScene,
     frame: Frame,
     arrangement: Arrangement,
     past: Option<&CausalPast>,
@@ -94,7 +94,7 @@ pub fn picture(
 /// The same diagram, in which the steps that a roll call cites are highlighted.
 pub fn picture_citing(
     weave: &SpaceTime,
-    scene: &Scene,
+    scene: &ShownScene,
     frame: Frame,
     arrangement: Arrangement,
     past: Option<&CausalPast>,
@@ -102,9 +102,9 @@ pub fn picture_citing(
 ) -> Vec<Shape> {
     let mut diagram = Diagram { cited, ..Diagram::new(weave, scene.step, frame, past) };
     let deciding = scene.moment.as_ref().and_then(|it| it.deciding.as_ref());
-    diagram.highlighted = scene.extras.message.or(deciding.map(|it| it.number));
+    diagram.highlighted = scene.message.or(deciding.map(|it| it.number));
 
-    let tally = if scene.extras.hides_count { Vec::new() } else { diagram.take_tally(scene) };
+    let tally = if scene.hides_count { Vec::new() } else { diagram.take_tally(scene) };
     [diagram.draw(arrangement), tally].concat()
 }
 
@@ -127,7 +127,7 @@ pub fn title(space_time: &SpaceTime) -> String {
 /// The sentence with which a figure of this size says that its earlier rounds do not fit.
 pub fn omission(session: &Session, frame: Frame) -> Option<String> {
     let weave = section(session, session.position(), frame.width, Arrangement::Rounds);
-    let shapes = picture(&weave, &session.scene(), frame, Arrangement::Rounds, None);
+    let shapes = picture(&weave, &session.shown_scene(), frame, Arrangement::Rounds, None);
     shapes.into_iter().find_map(|shape| match shape.form {
         Form::Text { text, .. } if shape.key == by_rounds::OMISSION => Some(text),
         _ => None,
@@ -168,7 +168,7 @@ impl<'a> Diagram<'a> {
 
     /// Draws the tally, and takes its room from the lines. That room is kept while nothing is
     /// counted, so that the lines never move.
-    fn take_tally(&mut self, scene: &Scene) -> Vec<Shape> {
+    fn take_tally(&mut self, scene: &ShownScene) -> Vec<Shape> {
         let area = self.area;
         let (room, divider) = if self.is_wide() {
             let right = tenths(self.frame.width);

@@ -3,8 +3,10 @@
 mod fetched;
 
 use crate::picture::parts::viewpoint::{Seen, StageParams};
+use crate::picture::shown::ShownScene;
 pub use fetched::{above_console, beside_console};
 pub use fetched::{default_server, fetch};
+use std::rc::Rc;
 
 use super::ring::RING;
 use super::timeline::Lane;
@@ -16,7 +18,6 @@ use crate::picture::parts::target::Target;
 use crate::picture::parts::{figures, links};
 use crate::picture::{Frame, Shape};
 use crate::scene::Scene;
-use crate::session::pacing::traffic::Trip;
 use quorarium_engine::protocol::headline::in_words;
 use quorarium_engine::protocol::profile::LabPicture;
 use quorarium_engine::translation::tr;
@@ -24,11 +25,11 @@ use quorarium_engine::translation::tr;
 /// The drawing of a protocol's cluster.
 pub struct Stage {
     /// Computes the position of everything.
-    pub layout: fn(&Scene, Frame, Beside) -> Layout,
+    pub layout: fn(&ShownScene, Frame, Beside) -> Layout,
     /// Draws the nodes' logs and the count of the headline, which change only with a step.
-    pub beside: fn(&Scene, &Layout, Seen) -> Vec<Shape>,
+    pub beside: fn(&ShownScene, &Layout, Seen) -> Vec<Shape>,
     /// Describes the same content as text.
-    pub describe: fn(&Scene) -> String,
+    pub describe: fn(&ShownScene) -> String,
     /// The lanes that this stage adds to the timeline.
     pub lanes: fn(&Scene) -> Vec<Lane>,
 }
@@ -39,12 +40,12 @@ pub struct Painter {
     pub stage: &'static Stage,
     pub frame: DrawFrame,
     /// The frame that the picture needs for a room of this size.
-    pub fit: fn(&Scene, Frame) -> Frame,
+    pub fit: fn(&ShownScene, Frame) -> Frame,
     /// The frame at which the picture looks best at this width, unless it fills any height.
-    pub natural_frame: Option<fn(&Scene, u32) -> Frame>,
+    pub natural_frame: Option<fn(&ShownScene, u32) -> Frame>,
 }
 
-type DrawFrame = fn(&Scene, &Layout, StageParams, Flights, &[Shape]) -> Vec<Shape>;
+type DrawFrame = fn(&ShownScene, &Layout, StageParams, Flights, &[Shape]) -> Vec<Shape>;
 
 impl Painter {
     /// Draws the nodes and the messages of this stage as every lab does.
@@ -53,13 +54,13 @@ impl Painter {
     }
 
     /// The whole picture, in back-to-front order.
-    pub fn picture(self, scene: &Scene, seen: Seen, look: StageParams) -> Vec<Shape> {
+    pub fn picture(self, scene: &ShownScene, seen: Seen, look: StageParams) -> Vec<Shape> {
         self.stage.picture_with(self.frame, scene, seen, look)
     }
 }
 
 /// The description of a service's stage, which the service provides.
-pub(in crate::picture) fn describe_service(scene: &Scene) -> String {
+pub(in crate::picture) fn describe_service(scene: &ShownScene) -> String {
     scene.service.as_ref().map_or_else(String::new, ToString::to_string)
 }
 
@@ -78,35 +79,36 @@ pub fn of(scene: &Scene) -> &'static Stage {
 
 impl Stage {
     /// The pairs of nodes that exchange messages, lower index first. They do not depend on the frame.
-    pub fn links(&self, scene: &Scene) -> Vec<(usize, usize)> {
-        (self.layout)(scene, Frame { width: 1_056, height: 440 }, Beside::All).links
+    pub fn links(&self, scene: Rc<Scene>) -> Vec<(usize, usize)> {
+        (self.layout)(&ShownScene::of(scene), Frame { width: 1_056, height: 440 }, Beside::All)
+            .links
     }
 
     /// The whole picture, in back-to-front order.
-    pub fn picture(&self, scene: &Scene, seen: Seen, look: StageParams) -> Vec<Shape> {
+    pub fn picture(&self, scene: &ShownScene, seen: Seen, look: StageParams) -> Vec<Shape> {
         self.picture_with(frame, scene, seen, look)
     }
 
     fn picture_with(
         &self,
         frame: DrawFrame,
-        scene: &Scene,
+        scene: &ShownScene,
         seen: Seen,
         look: StageParams,
     ) -> Vec<Shape> {
         let layout = (self.layout)(scene, look.frame, look.beside);
         let mut all = (self.beside)(scene, &layout, seen);
         let selected = seen.selected.and_then(Target::message);
-        let trips = Trip::at_rest(scene, look.clock);
+        let trips = scene.trips_at_rest(look.clock);
         let flights = Flights { selected, ..Flights::new(&trips) };
         all.extend(frame(scene, &layout, look, flights, &all));
         all
     }
 
     /// The nodes, the links and the messages.
-    pub fn shapes(&self, scene: &Scene, look: StageParams) -> Vec<Shape> {
+    pub fn shapes(&self, scene: &ShownScene, look: StageParams) -> Vec<Shape> {
         let layout = (self.layout)(scene, look.frame, look.beside);
-        let trips = Trip::at_rest(scene, look.clock);
+        let trips = scene.trips_at_rest(look.clock);
         let flights = Flights::new(&trips);
         compose(scene, &layout, look, flights, None)
     }
@@ -115,7 +117,7 @@ impl Stage {
 /// One frame of a moving picture: the nodes, the links, the messages, and the marks of consequences,
 /// which keep off the shapes `beside` them.
 pub fn frame(
-    scene: &Scene,
+    scene: &ShownScene,
     layout: &Layout,
     look: StageParams,
     flights: Flights,
@@ -126,7 +128,7 @@ pub fn frame(
 
 /// Stacks the layers. The marks of consequences are drawn only if the shapes `beside` are known.
 fn compose(
-    scene: &Scene,
+    scene: &ShownScene,
     layout: &Layout,
     look: StageParams,
     flights: Flights,

@@ -17,8 +17,9 @@ use crate::picture::parts::sign::{PADLOCK, Sign};
 use crate::picture::parts::table::has_logs;
 use crate::picture::parts::viewpoint::Seen;
 use crate::picture::parts::{client, count, partition, rows, tally};
+use crate::picture::shown::ShownScene;
 use crate::picture::{Frame, Point, Shape};
-use crate::scene::{NodeScene, Scene};
+use crate::scene::NodeScene;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::transaction::{ParticipantView, Status};
 use quorarium_engine::translation::tr;
@@ -42,7 +43,7 @@ fn is_locked(node: &NodeScene) -> bool {
 }
 
 /// Starts from the layout of a ring, which places the table and the sides of a partition.
-fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
+fn layout(scene: &ShownScene, frame: Frame, beside: Beside) -> Layout {
     let mut layout = (RING.layout)(scene, frame, beside);
     // The table has the states, which say more than the roles do.
     layout.captions.fill(None);
@@ -63,7 +64,7 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
 
 /// Puts the coordinator on the left and the participants on the right, each on a curve so that no link passes behind a node.
 /// It is for pictures in which the nodes cannot be level with their rows.
-fn face_each_other(scene: &Scene, layout: &mut Layout) {
+fn face_each_other(scene: &ShownScene, layout: &mut Layout) {
     let dock = Dock::under(layout.rows.table.network);
     let network = Bounds { bottom: dock.ceiling(), ..layout.rows.table.network };
     layout.docks = Docks::Shared(dock);
@@ -92,7 +93,7 @@ fn face_each_other(scene: &Scene, layout: &mut Layout) {
     }
 }
 
-fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
+fn beside(scene: &ShownScene, layout: &Layout, seen: Seen) -> Vec<Shape> {
     let mut all = waits::arrows(scene, layout);
     if has_logs(layout.beside) {
         all.extend(rows::lines(scene, layout));
@@ -105,7 +106,7 @@ fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
 }
 
 /// Draws a band behind the sign of each reply that decided the key moment. A no decides alone.
-fn highlights(scene: &Scene, layout: &Layout) -> Vec<Shape> {
+fn highlights(scene: &ShownScene, layout: &Layout) -> Vec<Shape> {
     let is_shown = scene.moment.is_some() && layout.beside == Beside::All;
     let Some(counted) = scene.count.as_ref().filter(|_| is_shown) else { return Vec::new() };
     let is_reached = counted.known.len() >= counted.needed();
@@ -121,7 +122,7 @@ fn highlights(scene: &Scene, layout: &Layout) -> Vec<Shape> {
 }
 
 /// Draws the key, which stays the same during a run.
-fn key(scene: &Scene, layout: &Layout) -> Option<Shape> {
+fn key(scene: &ShownScene, layout: &Layout) -> Option<Shape> {
     let footer = layout.rows.footer?;
     let mut key = Key::default();
     key.add(
@@ -144,7 +145,7 @@ fn key(scene: &Scene, layout: &Layout) -> Option<Shape> {
 }
 
 /// Describes each node's state, lock, wait and records as text.
-fn describe(scene: &Scene) -> String {
+fn describe(scene: &ShownScene) -> String {
     let words = |node: &NodeScene| {
         let mut parts = vec![table::state(node).to_string()];
         let lock = participant(node).filter(|_| is_locked(node));

@@ -7,8 +7,8 @@ use crate::picture::parts::layout::{Bounds, Layout, count, tenths};
 use crate::picture::parts::rows::struck_word_key;
 use crate::picture::parts::table::Tally;
 use crate::picture::parts::{client, docks, figures, node};
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Form, Length, Point, Shape};
-use crate::scene::Scene;
 use crate::scene::consequences::Mark;
 use quorarium_engine::protocol::epoch::Epoch;
 use quorarium_engine::translation::tr;
@@ -30,7 +30,7 @@ const DOWN: usize = 120;
 
 /// Draws the marks for a picture that consists of these shapes. A mark never covers a node, an entry or a text, and is left
 /// out if there is no room for it. Each node or client gets only its latest mark of each kind.
-pub fn marks(scene: &Scene, layout: &Layout, shapes: &[&Shape]) -> Vec<Shape> {
+pub fn marks(scene: &ShownScene, layout: &Layout, shapes: &[&Shape]) -> Vec<Shape> {
     let marks = &scene.consequences.marks;
     if marks.is_empty() {
         return Vec::new();
@@ -109,7 +109,7 @@ fn has(shape: &Shape, key: &str) -> bool {
 }
 
 /// The space that a node takes, or a client with its text.
-fn bounds_of(scene: &Scene, layout: &Layout, name: &str) -> Option<Bounds> {
+fn bounds_of(scene: &ShownScene, layout: &Layout, name: &str) -> Option<Bounds> {
     match scene.nodes.iter().position(|node| node.name == name) {
         Some(node) if layout.is_ring() => Some(node::surroundings(node, layout)),
         Some(node) => Some(layout.body(node)),
@@ -138,7 +138,7 @@ impl Tag<'_> {
         self.command_width() + Font::STRONG.width(&node::shortened(self.label, LABEL)) + 2 * PADDING
     }
 
-    fn shape(&self, scene: &Scene, place: usize, at: Point) -> Shape {
+    fn shape(&self, scene: &ShownScene, place: usize, at: Point) -> Shape {
         let rect = |width, height, corner| Form::Rect {
             width: Length(width),
             height: Length(height),
@@ -168,7 +168,7 @@ impl Tag<'_> {
 }
 
 /// Says that a write is lost, in the space of the count.
-fn card(scene: &Scene, layout: &Layout, room: &mut FreeSpace) -> Option<Shape> {
+fn card(scene: &ShownScene, layout: &Layout, room: &mut FreeSpace) -> Option<Shape> {
     let lost = scene.consequences.lost_write()?;
     let table = layout.rows.table;
     let left = table.tally_area.left + 90;

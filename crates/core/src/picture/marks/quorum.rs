@@ -4,16 +4,16 @@
 use crate::explain::why::Quorum;
 use crate::picture::parts::key::{Key, Sample};
 use crate::picture::parts::layout::{Layout, count, length, tenths};
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Form, Length, Point, Shape, px};
 use crate::scenario::picture_parts::PicturePart;
-use crate::scene::Scene;
 use quorarium_engine::translation::tr;
 
 /// The distance from a node's outer edge to the first outline, and between consecutive outlines.
 const GAP: i32 = 70;
 
 /// The shapes that lie below everything else on the stage.
-pub fn shapes(scene: &Scene, quorums: &[Quorum], layout: &Layout) -> Vec<Shape> {
+pub fn shapes(scene: &ShownScene, quorums: &[Quorum], layout: &Layout) -> Vec<Shape> {
     // That part tints the majorities that it counts.
     if scene.shows(PicturePart::Configurations) {
         return Vec::new();
@@ -62,11 +62,11 @@ fn class(number: usize) -> &'static str {
 }
 
 /// Describes a quorum, such as "committed 5: A, D, E".
-fn description(scene: &Scene, quorum: &Quorum) -> String {
+fn description(scene: &ShownScene, quorum: &Quorum) -> String {
     format!("{}: {}", quorum.decided, names(scene, &quorum.nodes))
 }
 
-fn names(scene: &Scene, nodes: &[usize]) -> String {
+fn names(scene: &ShownScene, nodes: &[usize]) -> String {
     let names = nodes.iter().filter_map(|node| scene.nodes.get(*node));
     names.map(|node| node.name.as_str()).collect::<Vec<_>>().join(", ")
 }

@@ -4,8 +4,9 @@ use super::font::Font;
 use super::free_space::FreeSpace;
 use super::layout::{Bounds, Layout, count, length, tenths};
 use super::node::{self};
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Form, Point, Shape};
-use crate::scene::{ClientScene, Scene};
+use crate::scene::ClientScene;
 use quorarium_engine::protocol::command::written;
 use quorarium_engine::protocol::sort::sort_by_number;
 use quorarium_engine::translation::tr;
@@ -83,7 +84,7 @@ pub(in crate::picture) fn client_position(index: usize, layout: &Layout) -> Poin
 }
 
 /// Places each client at the edge of the network, as near to its node as there is room.
-pub(in crate::picture) fn around_ring(scene: &Scene, layout: &Layout) -> Vec<Option<Spot>> {
+pub(in crate::picture) fn around_ring(scene: &ShownScene, layout: &Layout) -> Vec<Option<Spot>> {
     let mut free = FreeSpace::new(Bounds::of(layout.frame));
     free.take(layout.docks.rooms().chain(layout.partition.wall_bounds()));
     for (place, node) in scene.nodes.iter().enumerate().filter(|_| !scene.clients.is_empty()) {

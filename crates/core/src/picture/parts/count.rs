@@ -6,8 +6,9 @@ use super::layout::{Beside, Layout, Rows};
 use super::sign::{self, Sign};
 use super::table::Tally;
 use super::{rivals, tally};
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Form, Length, Point, Shape};
-use crate::scene::{MessageEnd, NodeScene, Scene};
+use crate::scene::{MessageEnd, NodeScene};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::headline::{Count, CountKind};
 use quorarium_engine::protocol::quorum_sizes::QuorumKind;
@@ -16,9 +17,9 @@ use quorarium_engine::wording::width_in_letters;
 
 /// Draws what a ring counts: one tally, or one for each candidate.
 pub(in crate::picture) fn of_ring(
-    scene: &Scene,
+    scene: &ShownScene,
     layout: &Layout,
-    before: Option<&Scene>,
+    before: Option<&ShownScene>,
 ) -> Vec<Shape> {
     let rows = layout.rows;
     let is_column = rows.table.tally == Tally::Column;
@@ -50,7 +51,11 @@ pub(in crate::picture) fn of_ring(
 }
 
 /// What the counting node has from a node: its yes, its no, or nothing yet although a reply is coming.
-pub(in crate::picture) fn sign_of(scene: &Scene, counted: &Count, node: NodeId) -> Option<Sign> {
+pub(in crate::picture) fn sign_of(
+    scene: &ShownScene,
+    counted: &Count,
+    node: NodeId,
+) -> Option<Sign> {
     let is_replying = || {
         let from = MessageEnd::Node(node.index());
         let client = counted.client.map(|client| MessageEnd::Client(client.to_string()));
@@ -67,9 +72,9 @@ pub(in crate::picture) fn sign_of(scene: &Scene, counted: &Count, node: NodeId) 
 
 /// Draws the signs of a count in a column at `x`. A tick that the last step added has a halo.
 pub(in crate::picture) fn signs(
-    scene: &Scene,
+    scene: &ShownScene,
     counted: &Count,
-    before: Option<&Scene>,
+    before: Option<&ShownScene>,
     rows: Rows,
     x: i32,
 ) -> Vec<Shape> {
@@ -94,7 +99,7 @@ pub(in crate::picture) fn signs(
 }
 
 /// Draws the tally in its place: a column after the logs, or a line above them.
-pub fn shapes(scene: &Scene, counted: &Count, layout: &Layout) -> Vec<Shape> {
+pub fn shapes(scene: &ShownScene, counted: &Count, layout: &Layout) -> Vec<Shape> {
     vec![tally::shape(scene, counted, layout.rows.table.tally_area)]
 }
 
@@ -106,7 +111,7 @@ pub(in crate::picture) fn share(counted: &Count) -> String {
 /// The words after the number, which are the count's label if it has one. Otherwise, a leader counts
 /// acknowledgments, which are fewer than the replicas while replies are in flight. An observer counts
 /// replicas, and says "on disk" while a node has the entry only in memory.
-pub(in crate::picture) fn subject(scene: &Scene, counted: &Count) -> String {
+pub(in crate::picture) fn subject(scene: &ShownScene, counted: &Count) -> String {
     if !counted.label.is_empty() {
         return counted.label.clone();
     }
@@ -126,7 +131,7 @@ pub(in crate::picture) fn subject(scene: &Scene, counted: &Count) -> String {
 }
 
 /// The size of the count's quorum, if a rule that is off has made it smaller.
-fn weakened_quorum(scene: &Scene, counted: &Count) -> Option<usize> {
+fn weakened_quorum(scene: &ShownScene, counted: &Count) -> Option<usize> {
     let is_election = matches!(counted.kind, CountKind::Votes | CountKind::PreVotes);
     let kind = if is_election { QuorumKind::Election } else { QuorumKind::Commit };
     let size = scene.quorum_of(kind, counted.of);
@@ -134,12 +139,12 @@ fn weakened_quorum(scene: &Scene, counted: &Count) -> Option<usize> {
 }
 
 /// The number of nodes that are enough.
-pub(in crate::picture) fn needed(scene: &Scene, counted: &Count) -> usize {
+pub(in crate::picture) fn needed(scene: &ShownScene, counted: &Count) -> usize {
     weakened_quorum(scene, counted).unwrap_or(counted.needed())
 }
 
 /// Says how many nodes are enough. The count's own sentence assumes that every rule is on.
-pub(in crate::picture) fn enough(scene: &Scene, counted: &Count) -> String {
+pub(in crate::picture) fn enough(scene: &ShownScene, counted: &Count) -> String {
     match weakened_quorum(scene, counted) {
         Some(n) => tr!("With the rule off, a quorum is {n}.", n),
         // The number above it shows only the weaker group.

@@ -6,8 +6,9 @@ use super::layout::{Bounds, Layout, count, tenths};
 use super::node::{self, Attention};
 use super::viewpoint::StageParams;
 use super::{key, links};
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Point, Shape};
-use crate::scene::{NodeScene, Scene};
+use crate::scene::NodeScene;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::time::Micros;
 
@@ -15,7 +16,11 @@ use quorarium_engine::protocol::time::Micros;
 pub(super) const METER: Font = Font::inter(140, 600);
 
 /// The figures, which lie over the links and under the messages.
-pub(in crate::picture) fn shapes(scene: &Scene, layout: &Layout, look: StageParams) -> Vec<Shape> {
+pub(in crate::picture) fn shapes(
+    scene: &ShownScene,
+    layout: &Layout,
+    look: StageParams,
+) -> Vec<Shape> {
     let mut all = layout.labels.clone();
     let nodes = || figures(scene, layout);
     // A timer that is fired by hand does not run, so its arc keeps the length that it was set to.
@@ -42,7 +47,7 @@ pub(in crate::picture) fn shapes(scene: &Scene, layout: &Layout, look: StagePara
 }
 
 /// The speed meter, at the end of the last line. It shares that line with the key, or else with the clients.
-fn meter(scene: &Scene, layout: &Layout) -> Option<Shape> {
+fn meter(scene: &ShownScene, layout: &Layout) -> Option<Shape> {
     let (text, frame) = (scene.speed.as_ref()?, layout.frame);
     let class = if *text == scene.headline { "lab1 meter again" } else { "lab1 meter" };
     let (rise, clients) = match layout.rows.footer {
@@ -57,7 +62,7 @@ fn meter(scene: &Scene, layout: &Layout) -> Option<Shape> {
 
 /// The places that no mark may cover: the nodes with their arcs and badges, the clients with their
 /// status, and the marks of cut links.
-pub(in crate::picture) fn obstacles(scene: &Scene, layout: &Layout) -> Vec<Bounds> {
+pub(in crate::picture) fn obstacles(scene: &ShownScene, layout: &Layout) -> Vec<Bounds> {
     let mut all = Vec::new();
     for (at, node) in figures(scene, layout) {
         let has_arc = layout.is_ring() || node::timeout(node).is_some();
@@ -71,14 +76,20 @@ pub(in crate::picture) fn obstacles(scene: &Scene, layout: &Layout) -> Vec<Bound
 }
 
 /// The places of the nodes' outlines, which cannot be read from their paths. A service's programs are boxes instead.
-pub(in crate::picture) fn bodies(scene: &Scene, layout: &Layout) -> impl Iterator<Item = Bounds> {
+pub(in crate::picture) fn bodies(
+    scene: &ShownScene,
+    layout: &Layout,
+) -> impl Iterator<Item = Bounds> {
     let outlined =
         figures(scene, layout).filter(|(_, it)| it.program.is_none() || layout.service.is_none());
     outlined.map(|(at, _)| Bounds::around(layout.places[at], 2 * layout.radius, 2 * layout.radius))
 }
 
 /// The nodes that are drawn as figures, with their indexes.
-fn figures<'s>(scene: &'s Scene, layout: &Layout) -> impl Iterator<Item = (usize, &'s NodeScene)> {
+fn figures<'s>(
+    scene: &'s ShownScene,
+    layout: &Layout,
+) -> impl Iterator<Item = (usize, &'s NodeScene)> {
     scene
         .nodes
         .iter()
@@ -86,7 +97,7 @@ fn figures<'s>(scene: &'s Scene, layout: &Layout) -> impl Iterator<Item = (usize
         .filter(|(at, _)| !layout.without_figure.contains(NodeId(*at as u8)))
 }
 
-fn attention(index: usize, node: &NodeScene, scene: &Scene, look: StageParams) -> Attention {
+fn attention(index: usize, node: &NodeScene, scene: &ShownScene, look: StageParams) -> Attention {
     let is_touched = |node: &NodeScene| node.variables.iter().any(|it| it.written_in == scene.step);
     // At a key moment, only the node that counts has a halo.
     let moment = scene.moment.as_ref().filter(|moment| moment.is_now);

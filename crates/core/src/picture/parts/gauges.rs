@@ -8,8 +8,9 @@ use super::node::{latest_view, time_left};
 use super::rows::is_free_below;
 use super::table::has_logs;
 use super::values;
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Form, Length, Point, Shape};
-use crate::scene::{MessageEnd, NodeScene, Scene, TimerScene};
+use crate::scene::{MessageEnd, NodeScene, TimerScene};
 use quorarium_engine::protocol::time::Micros;
 use quorarium_engine::protocol::timers::TimerKind;
 use quorarium_engine::translation::tr;
@@ -33,7 +34,7 @@ struct Gauge {
 }
 
 /// Draws the gauges of all nodes at an instant.
-pub(in crate::picture) fn shapes(scene: &Scene, layout: &Layout, clock: Micros) -> Vec<Shape> {
+pub(in crate::picture) fn shapes(scene: &ShownScene, layout: &Layout, clock: Micros) -> Vec<Shape> {
     let has_rows = layout.is_ring() && has_logs(layout.beside);
     let is_free =
         |index: usize| has_rows && is_free_below(scene, layout.rows, row_of(scene, index));
@@ -51,13 +52,13 @@ pub(in crate::picture) fn shapes(scene: &Scene, layout: &Layout, clock: Micros) 
 }
 
 /// A member's row. The programs of a service have none.
-fn row_of(scene: &Scene, index: usize) -> usize {
+fn row_of(scene: &ShownScene, index: usize) -> usize {
     scene.nodes[..index].iter().filter(|node| node.program.is_none()).count()
 }
 
 /// Lays out a node's gauges from left to right, as far as they fit.
 fn line(
-    scene: &Scene,
+    scene: &ShownScene,
     index: usize,
     gauges: impl Iterator<Item = Gauge>,
     layout: &Layout,
@@ -115,7 +116,7 @@ fn thousandths(part: u64, whole: u64) -> u64 {
 }
 
 /// A leader's lease, as a bar that runs out.
-fn lease(scene: &Scene, node: &NodeScene, clock: Micros) -> Option<Gauge> {
+fn lease(scene: &ShownScene, node: &NodeScene, clock: Micros) -> Option<Gauge> {
     let view = node.view.as_ref().filter(|view| view.uses_lease)?;
     let (label, filled) = match timer(node, TimerKind::Lease) {
         Some(timer) => {
@@ -127,12 +128,12 @@ fn lease(scene: &Scene, node: &NodeScene, clock: Micros) -> Option<Gauge> {
     Some(Gauge { class: scene.hue(view.epoch), label, bar: Some((1_000, filled)) })
 }
 
-fn timeouts(scene: &Scene) -> impl Iterator<Item = u64> {
+fn timeouts(scene: &ShownScene) -> impl Iterator<Item = u64> {
     scene.nodes.iter().filter_map(|node| Some(timer(node, TimerKind::Election)?.length.0))
 }
 
 /// A node's election timeout, in milliseconds.
-pub(in crate::picture) fn picked_timeout(scene: &Scene, node: &NodeScene) -> Option<String> {
+pub(in crate::picture) fn picked_timeout(scene: &ShownScene, node: &NodeScene) -> Option<String> {
     let own = timer(node, TimerKind::Election)?.length;
     let longest = timeouts(scene).max()?;
     // Whole milliseconds would hide the differences if all timeouts are short or nearly equal.
@@ -143,8 +144,8 @@ pub(in crate::picture) fn picked_timeout(scene: &Scene, node: &NodeScene) -> Opt
 }
 
 /// The election timeout that a node picked. All bars have the same scale, so the shortest one runs out first.
-fn timeout(scene: &Scene, node: &NodeScene, clock: Micros) -> Option<Gauge> {
-    let own = timer(node, TimerKind::Election).filter(|_| scene.extras.timeouts)?;
+fn timeout(scene: &ShownScene, node: &NodeScene, clock: Micros) -> Option<Gauge> {
+    let own = timer(node, TimerKind::Election).filter(|_| scene.spec.has_timeouts)?;
     let longest = timeouts(scene).max()?;
     let ms = picked_timeout(scene, node)?;
     // A timer that is fired by hand does not run.
@@ -164,7 +165,7 @@ fn fsync(node: &NodeScene, clock: Micros) -> Option<Gauge> {
 }
 
 /// Names the messages that synchronize a follower. They travel together, so the link has room only for their number.
-fn synchronization(scene: &Scene, index: usize) -> Option<Gauge> {
+fn synchronization(scene: &ShownScene, index: usize) -> Option<Gauge> {
     let me = MessageEnd::Node(index);
     let incoming = scene.messages.iter().filter(|message| message.to == me);
     let mut kinds: Vec<&str> = incoming.map(|message| message.kind).collect();

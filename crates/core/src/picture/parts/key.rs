@@ -8,8 +8,8 @@ pub(in crate::picture) use looks::{has_class, of_cluster};
 use super::font::Font;
 use super::layout::tenths;
 use super::sign::{self, Sign};
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Form, Frame, Point, Shape};
-use crate::scene::Scene;
 use quorarium_engine::translation::tr;
 
 /// The space between two items.
@@ -30,9 +30,9 @@ pub(crate) fn height(frame: Frame) -> i32 {
 const DIALS: i32 = 7_000;
 
 /// The right end of a key that has room up to `right` without the dials. On a slide, they take the whole line.
-pub(in crate::picture) fn end(scene: &Scene, frame: Frame, right: i32) -> i32 {
-    match scene.extras.has_dials {
-        true if scene.extras.is_on_slide => 0,
+pub(in crate::picture) fn end(scene: &ShownScene, frame: Frame, right: i32) -> i32 {
+    match scene.spec.has_dials {
+        true if scene.spec.is_on_slide => 0,
         true => right.min(tenths(frame.width) - DIALS),
         false => right,
     }

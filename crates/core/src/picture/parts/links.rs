@@ -3,8 +3,8 @@
 use super::layout::{Bounds, Layout, along};
 use super::target::Target;
 use super::{client, votes};
+use crate::picture::shown::ShownScene;
 use crate::picture::{Form, Length, Point, Shape};
-use crate::scene::Scene;
 use quorarium_engine::protocol::profile::LabPicture;
 use quorarium_engine::translation::tr;
 
@@ -16,7 +16,7 @@ pub(in crate::picture) const BLADES: &str =
     "M-3.6 -3.4 6 3.6M-3.6 3.4 6 -3.6M-4.4 -5.6a1.8 1.8 0 1 0 .1 0zM-4.4 2a1.8 1.8 0 1 0 .1 0z";
 
 /// The links and the votes, which lie under everything else.
-pub(in crate::picture) fn shapes(scene: &Scene, layout: &Layout) -> Vec<Shape> {
+pub(in crate::picture) fn shapes(scene: &ShownScene, layout: &Layout) -> Vec<Shape> {
     links(scene, layout)
         .chain(to_clients(scene, layout))
         .chain(votes::shapes(scene, layout))
@@ -24,7 +24,7 @@ pub(in crate::picture) fn shapes(scene: &Scene, layout: &Layout) -> Vec<Shape> {
 }
 
 /// The line from each client of a ring to the node that it talks to.
-fn to_clients(scene: &Scene, layout: &Layout) -> impl Iterator<Item = Shape> {
+fn to_clients(scene: &ShownScene, layout: &Layout) -> impl Iterator<Item = Shape> {
     let clients = scene.clients.iter().enumerate();
     let drawn =
         clients.filter(|(index, _)| layout.is_ring() && client::spot(*index, layout).is_some());
@@ -36,22 +36,22 @@ fn to_clients(scene: &Scene, layout: &Layout) -> impl Iterator<Item = Shape> {
 }
 
 /// Whether the link is cut from `from` to `to`, and whether it is cut in the opposite direction.
-fn cut(scene: &Scene, from: usize, to: usize) -> (bool, bool) {
+fn cut(scene: &ShownScene, from: usize, to: usize) -> (bool, bool) {
     (scene.cuts.contains(&(from, to)), scene.cuts.contains(&(to, from)))
 }
 
 /// True if the link is cut in exactly one direction.
-pub(in crate::picture) fn is_one_way(scene: &Scene, from: usize, to: usize) -> bool {
+pub(in crate::picture) fn is_one_way(scene: &ShownScene, from: usize, to: usize) -> bool {
     let (there, back) = cut(scene, from, to);
     there != back
 }
 
 /// True if the link loses some of its messages, in either direction.
-pub(in crate::picture) fn is_lossy(scene: &Scene, from: usize, to: usize) -> bool {
+pub(in crate::picture) fn is_lossy(scene: &ShownScene, from: usize, to: usize) -> bool {
     [(from, to), (to, from)].iter().any(|it| scene.extras.lossy.contains(it))
 }
 
-fn links(scene: &Scene, layout: &Layout) -> impl Iterator<Item = Shape> {
+fn links(scene: &ShownScene, layout: &Layout) -> impl Iterator<Item = Shape> {
     layout.links.iter().map(|&(from, to)| {
         let (start, end) = (layout.edge(from, to), layout.edge(to, from));
         let mut link = link(scene, (from, to), start, &layout.way(start, end, end, 1_000));
@@ -63,7 +63,7 @@ fn links(scene: &Scene, layout: &Layout) -> impl Iterator<Item = Shape> {
 }
 
 /// True for a healthy link between two followers, in a protocol whose followers talk only to their leader.
-fn is_idle(scene: &Scene, from: usize, to: usize) -> bool {
+fn is_idle(scene: &ShownScene, from: usize, to: usize) -> bool {
     let is_follower = |node: usize| {
         scene.hub().is_some_and(|hub| hub != node) && scene.nodes[node].program.is_none()
     };
@@ -75,7 +75,7 @@ fn is_idle(scene: &Scene, from: usize, to: usize) -> bool {
 
 /// A link is a thin visible line, and a thick invisible one that is easier to click.
 pub(in crate::picture) fn link(
-    scene: &Scene,
+    scene: &ShownScene,
     (from, to): (usize, usize),
     start: Point,
     form: &Form,
@@ -93,7 +93,7 @@ pub(in crate::picture) fn link(
     Shape::new(key, "link", Point::default(), Form::Group { parts }).labelled("button", words)
 }
 
-fn link_words(scene: &Scene, from: usize, to: usize) -> String {
+fn link_words(scene: &ShownScene, from: usize, to: usize) -> String {
     let (a, b) = (&scene.nodes[from].name, &scene.nodes[to].name);
     match cut(scene, from, to) {
         (true, true) => tr!("link between {a} and {b} is cut", a, b),
@@ -105,7 +105,7 @@ fn link_words(scene: &Scene, from: usize, to: usize) -> String {
 }
 
 /// Where a cut link has its mark, in thousandths: in the middle, or near the end that receives nothing.
-pub(in crate::picture) fn mark_position(scene: &Scene, from: usize, to: usize) -> Option<i32> {
+pub(in crate::picture) fn mark_position(scene: &ShownScene, from: usize, to: usize) -> Option<i32> {
     match cut(scene, from, to) {
         (true, true) => Some(500),
         (true, false) => Some(750),
@@ -116,7 +116,7 @@ pub(in crate::picture) fn mark_position(scene: &Scene, from: usize, to: usize) -
 
 /// Each cut link with the place of its mark.
 pub(in crate::picture) fn cuts(
-    scene: &Scene,
+    scene: &ShownScene,
     layout: &Layout,
 ) -> impl Iterator<Item = (usize, usize, Point)> {
     layout.links.iter().filter_map(|&(from, to)| {
@@ -140,14 +140,17 @@ pub(in crate::picture) fn cuts(
 }
 
 /// Draws scissors on each cut link, or an arrow in the direction that still works.
-pub(in crate::picture) fn cut_marks(scene: &Scene, layout: &Layout) -> impl Iterator<Item = Shape> {
+pub(in crate::picture) fn cut_marks(
+    scene: &ShownScene,
+    layout: &Layout,
+) -> impl Iterator<Item = Shape> {
     cuts(scene, layout).map(|(from, to, at)| {
         cut_mark(scene, (from, to), at, [layout.edge(from, to), layout.edge(to, from)])
     })
 }
 
 pub(in crate::picture) fn cut_mark(
-    scene: &Scene,
+    scene: &ShownScene,
     (from, to): (usize, usize),
     at: Point,
     [start, end]: [Point; 2],

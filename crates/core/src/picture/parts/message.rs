@@ -20,7 +20,8 @@ pub(in crate::picture) use card::tail;
 use super::free_space::FreeSpace;
 use super::layout::Layout;
 use crate::picture::Shape;
-use crate::scene::{MessageEnd, MessageScene, Scene};
+use crate::picture::shown::ShownScene;
+use crate::scene::{MessageEnd, MessageScene};
 use crate::session::pacing::traffic::Trip;
 use quorarium_engine::protocol::inspect::Glyph;
 
@@ -55,7 +56,7 @@ impl<'a> Flights<'a> {
     }
 
     /// True if the token or the card of this message stands for other messages too.
-    pub fn is_stack(self, scene: &Scene, number: u64) -> bool {
+    pub fn is_stack(self, scene: &ShownScene, number: u64) -> bool {
         let messages = self.messages(scene);
         let has_it = |stack: &[&Shown]| stack.iter().any(|it| it.message.number == number);
         let docked = messages.iter().find(|it| it.message.number == number && it.is_docked());
@@ -68,13 +69,13 @@ impl<'a> Flights<'a> {
     }
 
     /// The messages in the picture, in order of number, after the one that decided a key moment.
-    fn messages(self, scene: &'a Scene) -> Vec<Shown<'a>> {
+    fn messages(self, scene: &'a ShownScene) -> Vec<Shown<'a>> {
         let moment = scene.moment.as_ref().filter(|moment| moment.is_now);
         let deciding = moment.and_then(|moment| moment.deciding.as_ref());
         let arrived = |message| Shown { message, trip: None, rank: Rank::Deciding, is_dot: false };
         let mut all: Vec<Shown> = deciding.map(arrived).into_iter().collect();
 
-        let selected = self.selected.or(scene.extras.message.filter(|_| self.named.is_none()));
+        let selected = self.selected.or(scene.message.filter(|_| self.named.is_none()));
         for trip in self.trips {
             let message = &trip.message;
             let number = Some(message.number);
@@ -162,13 +163,13 @@ impl Shown<'_> {
 }
 
 /// True if the message's token shows the entry that an author's text is about.
-fn carries_subject(scene: &Scene, message: &MessageScene) -> bool {
+fn carries_subject(scene: &ShownScene, message: &MessageScene) -> bool {
     let shown = message.card.cells.first().map(|cell| cell.index);
-    scene.extras.is_about_entry && shown == scene.extras.index
+    scene.is_about_entry && shown == scene.index
 }
 
 /// True for a heartbeat or its reply, unless it changes the term or the role of its receiver.
-fn is_dot(scene: &Scene, message: &MessageScene) -> bool {
+fn is_dot(scene: &ShownScene, message: &MessageScene) -> bool {
     let receiver = match message.to {
         MessageEnd::Node(index) => scene.nodes.get(index).filter(|node| node.program.is_none()),
         MessageEnd::Client(_) => None,
@@ -191,7 +192,7 @@ pub(in crate::picture) struct Layers {
 
 /// Draws one frame of the messages. `room` finds what is already drawn, which only tokens need to know.
 pub(in crate::picture) fn draw(
-    scene: &Scene,
+    scene: &ShownScene,
     layout: &Layout,
     flights: Flights,
     room: &dyn Fn() -> FreeSpace,

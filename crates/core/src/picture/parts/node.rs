@@ -6,8 +6,9 @@ use super::font::Font;
 use super::layout::{Bounds, Layout, SMALL, count};
 use super::selection::{self, Mark};
 use super::table::{ROLES, ROLES_SHORT};
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Form, Length, Point, Shape, px};
-use crate::scene::{NodeScene, Scene, TimerScene};
+use crate::scene::{NodeScene, TimerScene};
 use quorarium_engine::protocol::epoch::Epoch;
 use quorarium_engine::protocol::headline::capitalised;
 use quorarium_engine::protocol::inspect::{Glyph, NodeView, Vocabulary};
@@ -182,7 +183,7 @@ pub(in crate::picture) fn surroundings(place: usize, layout: &Layout) -> Bounds 
 pub(in crate::picture) fn claims(
     place: usize,
     node: &NodeScene,
-    scene: &Scene,
+    scene: &ShownScene,
     layout: &Layout,
 ) -> Vec<Bounds> {
     let longest = scene.nodes.iter().max_by_key(|it| it.name.len()).unwrap_or(node);
@@ -373,7 +374,7 @@ pub(in crate::picture) fn time_left(node: &NodeScene, timer: &TimerScene, clock:
 pub fn caption(
     place: usize,
     node: &NodeScene,
-    scene: &Scene,
+    scene: &ShownScene,
     layout: &Layout,
     clock: Micros,
 ) -> Option<Shape> {
@@ -406,7 +407,12 @@ pub fn caption(
 }
 
 /// The line below a node's role, with its class. A countdown is cut down to its number if it is wider than `room`.
-fn status(node: &NodeScene, scene: &Scene, clock: Micros, room: i32) -> (&'static str, String) {
+fn status(
+    node: &NodeScene,
+    scene: &ShownScene,
+    clock: Micros,
+    room: i32,
+) -> (&'static str, String) {
     let is_idle = node.synced && !node.paused;
     if let Some(local) = node.local.as_ref().filter(|_| is_idle) {
         return ("lab2", local.clone());

@@ -15,8 +15,8 @@ pub(in crate::picture) use ring_walls::{RingWalls, distance};
 use super::count::{share, subject};
 use super::font::Font;
 use super::layout::{Beside, Bounds, Layout, tenths};
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Form, Frame, Length, Point, Shape};
-use crate::scene::Scene;
 use crate::scene::partition::Side;
 use areas::Labels;
 use quorarium_engine::protocol::cluster::NodeSet;
@@ -31,7 +31,11 @@ const LINE: i32 = 200;
 const SWATCH: i32 = 150;
 
 /// Puts the partition behind the shapes that a stage draws beside its nodes.
-pub(in crate::picture) fn behind(scene: &Scene, layout: &Layout, beside: Vec<Shape>) -> Vec<Shape> {
+pub(in crate::picture) fn behind(
+    scene: &ShownScene,
+    layout: &Layout,
+    beside: Vec<Shape>,
+) -> Vec<Shape> {
     let Areas { sides, boxes, walls, ring_walls, labels, has_wide_walls, .. } = &layout.partition;
     if sides.is_empty() {
         return beside;
@@ -88,7 +92,7 @@ pub fn mark_chosen(shapes: &mut [Shape], chosen: NodeSet) {
     }
 }
 
-pub(in crate::picture) fn verdict(scene: &Scene, side: &Side) -> Option<&'static str> {
+pub(in crate::picture) fn verdict(scene: &ShownScene, side: &Side) -> Option<&'static str> {
     let is_register = scene.quorums.are_read_and_write();
     Some(match (side.has_quorum?, side.only) {
         (false, Some(QuorumKind::Commit)) if is_register => tr!("No read quorum"),
@@ -102,7 +106,7 @@ pub(in crate::picture) fn verdict(scene: &Scene, side: &Side) -> Option<&'static
 }
 
 /// Counts the side's running voters, such as "2 of 5 nodes".
-fn size(scene: &Scene, side: &Side) -> String {
+fn size(scene: &ShownScene, side: &Side) -> String {
     let share = |group: NodeSet| {
         tr!("{have} of {all}", have = (side.running & group).len(), all = group.len())
     };
@@ -125,23 +129,23 @@ fn size(scene: &Scene, side: &Side) -> String {
     }
 }
 
-pub(in crate::picture) fn label(scene: &Scene, side: &Side) -> String {
+pub(in crate::picture) fn label(scene: &ShownScene, side: &Side) -> String {
     let size = size(scene, side);
     verdict(scene, side).map_or_else(|| size.clone(), |verdict| format!("{verdict}, {size}"))
 }
 
 /// The width of a side's label in one line, with its margin.
-fn label_width(scene: &Scene, side: &Side) -> i32 {
+fn label_width(scene: &ShownScene, side: &Side) -> i32 {
     120 + Font::TITLE.width(&label(scene, side))
 }
 
-fn named_label(scene: &Scene, side: &Side) -> String {
+fn named_label(scene: &ShownScene, side: &Side) -> String {
     format!("{}: {}", scene.spelled(side.nodes), label(scene, side))
 }
 
 /// Lays out the legend's title and one entry for each side. Returns each text with its x coordinate and line, and the
 /// legend's height in pixels. Entries that would take more than four lines are left out.
-fn legend(scene: &Scene, sides: &[Side], frame: Frame) -> (Vec<(i32, i32, String)>, u32) {
+fn legend(scene: &ShownScene, sides: &[Side], frame: Frame) -> (Vec<(i32, i32, String)>, u32) {
     let margin = if frame.is_narrow() { 120 } else { 280 };
     let width = |text: &str| Font::TITLE.width(text);
     let title = tr!("Network partition");
@@ -220,7 +224,7 @@ pub(in crate::picture) fn wall(from: Point, to: Point, is_labeled: bool, parts: 
 }
 
 /// The counts that belong to a side, because it has the counting node or most of the counted nodes.
-fn counts_in<'s>(scene: &'s Scene, layout: &Layout, place: usize) -> Vec<&'s Count> {
+fn counts_in<'s>(scene: &'s ShownScene, layout: &Layout, place: usize) -> Vec<&'s Count> {
     let sides = &layout.partition.sides;
     let is_here = |counted: &&Count| {
         let hub = counted.owner.map_or(NodeSet::EMPTY, NodeSet::from);
@@ -232,13 +236,13 @@ fn counts_in<'s>(scene: &'s Scene, layout: &Layout, place: usize) -> Vec<&'s Cou
     scene.tallies().iter().filter(is_here).collect()
 }
 
-fn count_line(scene: &Scene, counted: &Count) -> String {
+fn count_line(scene: &ShownScene, counted: &Count) -> String {
     format!("{} {}", share(counted), subject(scene, counted))
 }
 
 /// Draws a side's label below a point, or only its verdict if the picture is too narrow.
 fn title(
-    scene: &Scene,
+    scene: &ShownScene,
     layout: &Layout,
     place: usize,
     Point { x, y }: Point,
@@ -257,7 +261,7 @@ fn title(
 }
 
 /// Adds the labels that stand among the nodes, where a line to another side may pass.
-pub(in crate::picture) fn label_network(scene: &Scene, layout: &mut Layout) {
+pub(in crate::picture) fn label_network(scene: &ShownScene, layout: &mut Layout) {
     let mut parts = Vec::new();
     match layout.partition.labels {
         Labels::AboveNodes => {
@@ -288,7 +292,7 @@ fn number(parts: &mut [Shape]) {
 
 /// Draws a side's label in its first line, and as many of its counts as fit at the other end of that line.
 fn label_above(
-    scene: &Scene,
+    scene: &ShownScene,
     layout: &Layout,
     place: usize,
     bounds: Bounds,
@@ -322,7 +326,7 @@ fn label_above(
 
 /// Draws a side's verdict in large letters above its logs, followed by its size.
 fn large_label(
-    scene: &Scene,
+    scene: &ShownScene,
     layout: &Layout,
     place: usize,
     bounds: Bounds,

@@ -5,8 +5,8 @@ use super::font::Font;
 use super::layout::{Beside, Bounds, Layout, Rows, count, tenths};
 use super::node::latest_view;
 use super::tally;
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Form, Frame, Point, Shape};
-use crate::scene::Scene;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::headline::CountKind;
 use quorarium_engine::protocol::ranking::{Criterion, Ranking, VoteView};
@@ -45,7 +45,7 @@ const WITH_TITLE: i32 = 4_100;
 /// The height that the rows leave free for the comparison. It does not depend on whether there is
 /// an election, so that the rows never move. `network` is the width of the ring beside them.
 pub(in crate::picture) fn panel_height(
-    scene: &Scene,
+    scene: &ShownScene,
     frame: Frame,
     beside: Beside,
     network: i32,
@@ -55,13 +55,13 @@ pub(in crate::picture) fn panel_height(
         && (2..=ROWS_MOST).contains(&scene.nodes.len())
         && frame.height >= FRAME_HEIGHT_LEAST
         && tenths(frame.width) - network >= TABLE_LEAST
-        && !scene.extras.favors_logs
-        && !scene.extras.is_on_slide;
+        && !scene.spec.favors_logs
+        && !scene.spec.is_on_slide;
     if has_room && has_votes() { PANEL + 2 * MARGIN } else { 0 }
 }
 
 /// The votes of the running nodes, while the tally counts votes.
-fn votes<'s>(scene: &'s Scene, layout: &Layout) -> Vec<(usize, &'s VoteView)> {
+fn votes<'s>(scene: &'s ShownScene, layout: &Layout) -> Vec<(usize, &'s VoteView)> {
     let is_election = scene.count.as_ref().is_some_and(|it| it.kind == CountKind::Votes);
     let nodes = scene.nodes.iter().enumerate();
     let nodes = nodes.filter(|_| is_election && layout.beside == Beside::All);
@@ -80,13 +80,13 @@ fn widths(rows: Rows) -> (i32, i32) {
 }
 
 /// The width that the columns take from the logs.
-pub(in crate::picture) fn columns_width(scene: &Scene, layout: &Layout) -> i32 {
+pub(in crate::picture) fn columns_width(scene: &ShownScene, layout: &Layout) -> i32 {
     let (ranks, candidates) = widths(layout.rows);
     if votes(scene, layout).is_empty() { 0 } else { ranks + candidates }
 }
 
 /// Draws the columns and the comparison.
-pub(in crate::picture) fn shapes(scene: &Scene, layout: &Layout) -> Vec<Shape> {
+pub(in crate::picture) fn shapes(scene: &ShownScene, layout: &Layout) -> Vec<Shape> {
     let votes = votes(scene, layout);
     let Some((_, first)) = votes.first() else { return Vec::new() };
     let ranking = scene.moment.as_ref().and_then(|moment| moment.ranking.as_ref());
@@ -159,7 +159,7 @@ fn rank(place: usize, vote: &VoteView, ranking: Option<&Ranking>, area: Bounds) 
 }
 
 /// Draws a node's candidate. The node that has just changed its vote also shows the old one, struck out.
-fn candidate(scene: &Scene, place: usize, vote: &VoteView, area: Bounds) -> Vec<Shape> {
+fn candidate(scene: &ShownScene, place: usize, vote: &VoteView, area: Bounds) -> Vec<Shape> {
     let current = name(scene, vote.candidate);
     let moment = scene.moment.as_ref().filter(|moment| moment.node == Some(place));
     let ranking =
@@ -189,12 +189,12 @@ fn candidate(scene: &Scene, place: usize, vote: &VoteView, area: Bounds) -> Vec<
     all
 }
 
-fn name(scene: &Scene, node: NodeId) -> &str {
+fn name(scene: &ShownScene, node: NodeId) -> &str {
     scene.nodes.get(node.index()).map_or("", |node| &node.name)
 }
 
 /// Draws the comparison below the rows, if they have left room for it.
-fn panel(scene: &Scene, layout: &Layout, ranking: &Ranking) -> Option<Shape> {
+fn panel(scene: &ShownScene, layout: &Layout, ranking: &Ranking) -> Option<Shape> {
     let table = layout.rows.table;
     let reserved = panel_height(scene, layout.frame, layout.beside, table.network.right);
     if reserved == 0 || layout.is_regrouped() {

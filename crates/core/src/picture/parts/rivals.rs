@@ -4,8 +4,8 @@ use super::count::{share, signs};
 use super::font::Font;
 use super::layout::{Beside, Layout, count};
 use super::table::Tally;
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Form, Point, Shape};
-use crate::scene::Scene;
 use quorarium_engine::protocol::headline::Count;
 use quorarium_engine::protocol::sort::sort_by_number;
 use quorarium_engine::translation::tr;
@@ -18,7 +18,7 @@ const GAP: i32 = 40;
 const LOGS: i32 = 850;
 
 /// True if there are several tallies, and the sides of a partition do not show them.
-pub(in crate::picture) fn have_columns(scene: &Scene, layout: &Layout) -> bool {
+pub(in crate::picture) fn have_columns(scene: &ShownScene, layout: &Layout) -> bool {
     scene.tallies().len() > 1
         && layout.is_ring()
         && layout.beside == Beside::All
@@ -27,7 +27,7 @@ pub(in crate::picture) fn have_columns(scene: &Scene, layout: &Layout) -> bool {
 
 /// The number of columns, and the width of each. They replace the tally's column if it has one, and
 /// otherwise take their room from the logs.
-fn columns(scene: &Scene, layout: &Layout) -> (i32, i32) {
+fn columns(scene: &ShownScene, layout: &Layout) -> (i32, i32) {
     let table = layout.rows.table;
     let room = match table.tally {
         Tally::Column => table.tally_area.right - table.tally_area.left - 3 * GAP,
@@ -40,7 +40,7 @@ fn columns(scene: &Scene, layout: &Layout) -> (i32, i32) {
 }
 
 /// Shortens the logs by the room that the columns need.
-pub(in crate::picture) fn make_room(scene: &Scene, layout: &mut Layout) {
+pub(in crate::picture) fn make_room(scene: &ShownScene, layout: &mut Layout) {
     if have_columns(scene, layout) && layout.rows.table.tally == Tally::Above {
         let (columns, width) = columns(scene, layout);
         let rows = &mut layout.rows;
@@ -49,7 +49,7 @@ pub(in crate::picture) fn make_room(scene: &Scene, layout: &mut Layout) {
 }
 
 /// The number of candidates that have no column.
-pub(in crate::picture) fn left_out(scene: &Scene, layout: &Layout) -> i32 {
+pub(in crate::picture) fn left_out(scene: &ShownScene, layout: &Layout) -> i32 {
     match have_columns(scene, layout) {
         true => count(scene.tallies().len()) - columns(scene, layout).0,
         false => 0,
@@ -58,9 +58,9 @@ pub(in crate::picture) fn left_out(scene: &Scene, layout: &Layout) -> i32 {
 
 /// Draws the columns. If there is no room for all, the candidates with the most votes get them.
 pub(in crate::picture) fn shapes(
-    scene: &Scene,
+    scene: &ShownScene,
     layout: &Layout,
-    before: Option<&Scene>,
+    before: Option<&ShownScene>,
 ) -> Vec<Shape> {
     let (rows, (columns, width)) = (layout.rows, columns(scene, layout));
     let mut tallies: Vec<&Count> = scene.tallies().iter().collect();

@@ -19,10 +19,11 @@ use super::table::{TERM_LABEL, Tally};
 use super::target::Target;
 use super::viewpoint::Seen;
 use super::{count as tally, key, ranking, values};
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Form, Point, Shape};
+use crate::scene::NodeScene;
 use crate::scene::consequences::Mark;
 use crate::scene::decided::cell_at;
-use crate::scene::{NodeScene, Scene};
 use columns::{CellStyle, Column, GAP};
 use entry::Slot;
 use quorarium_engine::protocol::inspect::LogCell;
@@ -43,7 +44,7 @@ const LINE_BELOW: (i32, i32) = (140, 195);
 const STRUCK_WORD: i32 = 150;
 
 /// All rows, with the tally and the key.
-pub fn shapes(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
+pub fn shapes(scene: &ShownScene, layout: &Layout, seen: Seen) -> Vec<Shape> {
     match layout.beside {
         Beside::All | Beside::Logs => {}
         Beside::Writes => return writes(scene, layout.rows),
@@ -74,7 +75,7 @@ pub fn shapes(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
 
 /// Draws a row. Its parts are placed relative to the upper edge of its entries, which are `height` high.
 pub(in crate::picture) fn row(
-    scene: &Scene,
+    scene: &ShownScene,
     place: usize,
     rows: Rows,
     height: i32,
@@ -106,7 +107,7 @@ const SQUARE: i32 = 170;
 const APART: i32 = 220;
 
 /// Each node's last writes as squares.
-fn writes(scene: &Scene, rows: Rows) -> Vec<Shape> {
+fn writes(scene: &ShownScene, rows: Rows) -> Vec<Shape> {
     let (left, right) = rows.log;
     let fit = usize::try_from((right - left) / APART).unwrap_or_default();
     let writes = |place: usize| log(&scene.nodes[place]).iter().filter(|cell| !cell.is_noop());
@@ -136,7 +137,7 @@ fn writes(scene: &Scene, rows: Rows) -> Vec<Shape> {
 }
 
 /// Describes all logs as text.
-pub fn describe(scene: &Scene) -> String {
+pub fn describe(scene: &ShownScene) -> String {
     let decided = lookup(scene.vocabulary.decided);
     let has_log = scene.has_log;
     let words = |node: &NodeScene| {
@@ -194,28 +195,28 @@ fn cell_of(node: &NodeScene, index: u64) -> Option<&LogCell> {
 }
 
 /// The node whose row is this many rows below another's, unless a partition's wall lies between them.
-fn neighbor(scene: &Scene, rows: Rows, place: usize, below: i32) -> Option<usize> {
+fn neighbor(scene: &ShownScene, rows: Rows, place: usize, below: i32) -> Option<usize> {
     (0..scene.nodes.len()).find(|it| rows.middle(*it) == rows.middle(place) + below * rows.pitch)
 }
 
 /// True if the line below a row is free, because the next row shows no overwritten entry there.
-pub(in crate::picture) fn is_free_below(scene: &Scene, rows: Rows, place: usize) -> bool {
+pub(in crate::picture) fn is_free_below(scene: &ShownScene, rows: Rows, place: usize) -> bool {
     neighbor(scene, rows, place, 1).is_none_or(|next| scene.consequences.lost_entry(next).is_none())
 }
 
 /// True if the rows show what each node knows to be committed. A small picture shows that only for the selected node.
-pub(super) fn shows_knowledge(scene: &Scene, layout: &Layout) -> bool {
-    layout.frame.width >= 860 || scene.extras.favors_logs
+pub(super) fn shows_knowledge(scene: &ShownScene, layout: &Layout) -> bool {
+    layout.frame.width >= 860 || scene.spec.favors_logs
 }
 
 /// True if the rows leave a line below each log, in which a leader's pointers can stand.
-pub(super) fn has_lines_below(scene: &Scene, layout: &Layout) -> bool {
+pub(super) fn has_lines_below(scene: &ShownScene, layout: &Layout) -> bool {
     let (plain, underlined) = LINE_BELOW;
     layout.rows.gap() >= if shows_knowledge(scene, layout) { underlined } else { plain }
 }
 
 /// Thin lines between rows that are far apart, and between the network and a table below it.
-pub(in crate::picture) fn lines(scene: &Scene, layout: &Layout) -> Vec<Shape> {
+pub(in crate::picture) fn lines(scene: &ShownScene, layout: &Layout) -> Vec<Shape> {
     let (rows, table) = (layout.rows, layout.rows.table);
     let line = |key: String, y: i32| {
         let to = Point::new(rows.mark + table.sign, y);
@@ -224,16 +225,16 @@ pub(in crate::picture) fn lines(scene: &Scene, layout: &Layout) -> Vec<Shape> {
     if table.is_stacked {
         return vec![line("line".to_string(), table.network.bottom + 20)];
     }
-    let has_lines = rows.gap() >= 420 && !layout.is_partitioned() && !scene.extras.favors_logs;
+    let has_lines = rows.gap() >= 420 && !layout.is_partitioned() && !scene.spec.favors_logs;
     let between = |row| line(format!("line{row}"), rows.middle(row) - rows.pitch / 2 + 30);
     (1..scene.nodes.len()).filter(|_| has_lines).map(between).collect()
 }
 
 /// What the rows of one picture are drawn from.
 struct Logs<'a> {
-    scene: &'a Scene,
+    scene: &'a ShownScene,
     /// The scene with the real indexes, if those of `scene` are columns of zxids.
-    real: Option<&'a Scene>,
+    real: Option<&'a ShownScene>,
     layout: &'a Layout,
     seen: Seen<'a>,
     font: CellStyle,
@@ -280,7 +281,7 @@ impl Logs<'_> {
 
     /// True if a node's row has a gauge that is not a leader's.
     fn has_gauges(&self, place: usize) -> bool {
-        self.scene.extras.timeouts || self.scene.nodes[place].fsync.is_some()
+        self.scene.spec.has_timeouts || self.scene.nodes[place].fsync.is_some()
     }
 
     /// True if there is room for a line below a row, and no value, gauge, wall or overwritten entry

@@ -5,7 +5,7 @@ use super::key::{self, Footer};
 use super::layout::{Beside, Bounds, Rows, count, tenths};
 use super::{ranking, tally};
 use crate::picture::Frame;
-use crate::scene::Scene;
+use crate::picture::shown::ShownScene;
 use quorarium_engine::protocol::profile::LabPicture;
 
 /// The places that a ring's rows have besides those of all rows. Lengths are in tenths of a pixel.
@@ -83,7 +83,7 @@ pub(in crate::picture) fn has_logs(beside: Beside) -> bool {
 }
 
 /// The width of the network. It is the same with and without a side panel, which takes its room from the logs.
-fn network_width(scene: &Scene, frame: Frame, beside: Beside) -> i32 {
+fn network_width(scene: &ShownScene, frame: Frame, beside: Beside) -> i32 {
     let width = tenths(frame.width);
     let most = if frame.width >= 1_500 && frame.height >= 700 { 6_600 } else { 4_900 };
     // A service's data has taken a part of the picture already, so three servers leave more to their logs.
@@ -96,8 +96,8 @@ fn network_width(scene: &Scene, frame: Frame, beside: Beside) -> i32 {
         // This leaves room for a card at each node.
         Beside::Writes => width * 70 / 100,
         _ if frame.is_narrow() => (width - LOGS_NARROW).clamp(width * 45 / 100, width / 2),
-        _ if scene.extras.is_on_slide => width * 42 / 100,
-        _ if scene.extras.favors_logs => (width * 46 / 100).min(most),
+        _ if scene.spec.is_on_slide => width * 42 / 100,
+        _ if scene.spec.favors_logs => (width * 46 / 100).min(most),
         _ if scene.nodes.len() <= 3 && is_service => (width * 49 / 100).min(most * 84 / 100),
         _ if frame.width >= 860 => (width - LOGS_LEAST).min(most),
         _ => width * 49 / 100,
@@ -120,7 +120,7 @@ fn key_height(frame: Frame, beside: Beside) -> i32 {
 }
 
 /// The width of the tally's column after a network of this width, if there is room for one.
-fn tally_column(scene: &Scene, frame: Frame, beside: Beside, network: i32) -> Option<i32> {
+fn tally_column(scene: &ShownScene, frame: Frame, beside: Beside, network: i32) -> Option<i32> {
     match tenths(frame.width) - network {
         _ if beside != Beside::All => None,
         WITH_WIDE_COLUMN.. => Some(tally::COLUMN),
@@ -131,17 +131,17 @@ fn tally_column(scene: &Scene, frame: Frame, beside: Beside, network: i32) -> Op
 }
 
 /// The rows to the right of the network.
-pub(in crate::picture) fn beside(scene: &Scene, frame: Frame, beside: Beside) -> Rows {
+pub(in crate::picture) fn beside(scene: &ShownScene, frame: Frame, beside: Beside) -> Rows {
     let size = count(scene.nodes.len().max(1));
     let bottom = tenths(frame.height) - key_height(frame, beside);
     let network = Bounds { left: 0, top: 0, right: network_width(scene, frame, beside), bottom };
 
     // A lesson may write a line below the last row.
-    let end = bottom - if scene.extras.favors_logs { 100 } else { 40 };
+    let end = bottom - if scene.spec.favors_logs { 100 } else { 40 };
     let end = end - ranking::panel_height(scene, frame, beside, network.right);
     let pitch_from = |top: i32| ((end - top) / size).clamp(100, PITCH);
     let gap_from =
-        |top: i32| pitch_from(top) - cell_height(pitch_from(top), frame, scene.extras.is_on_slide);
+        |top: i32| pitch_from(top) - cell_height(pitch_from(top), frame, scene.spec.is_on_slide);
     let top_below = |head: i32| (head.max(HEAD) - gap_from(head) / 2).max(160);
 
     let column = tally_column(scene, frame, beside, network.right);
@@ -159,7 +159,11 @@ pub(in crate::picture) fn beside(scene: &Scene, frame: Frame, beside: Beside) ->
 }
 
 /// The rows below the network, if the frame is narrow and tall enough for that.
-pub(in crate::picture) fn stacked(scene: &Scene, frame: Frame, beside: Beside) -> Option<Rows> {
+pub(in crate::picture) fn stacked(
+    scene: &ShownScene,
+    frame: Frame,
+    beside: Beside,
+) -> Option<Rows> {
     let (size, height) = (count(scene.nodes.len().max(1)), tenths(frame.height));
     let room = height - key::height(frame) - HEAD_STACKED - 70;
     let pitch = ((room - STACKED) / size).clamp(240, 440);
@@ -176,7 +180,7 @@ const TRANSACTION_ROW: i32 = 4_600;
 
 /// Divides the table's width between the names, the roles, the entries, the ticks and the count.
 fn columns(
-    scene: &Scene,
+    scene: &ShownScene,
     frame: Frame,
     beside: Beside,
     (first, pitch): (i32, i32),
@@ -197,7 +201,7 @@ fn columns(
     let bracket = width - column.unwrap_or_default();
     let line_top = if table.is_stacked { table.network.bottom + 40 } else { 10 };
     let mut mark = if column.is_some() { bracket - 340 } else { table.right - table.sign };
-    if scene.has_transaction() && column.is_none() && !scene.extras.is_on_slide {
+    if scene.has_transaction() && column.is_none() && !scene.spec.is_on_slide {
         mark = mark.min(table.left + TRANSACTION_ROW);
     }
     table.tally = if column.is_some() { Tally::Column } else { Tally::Above };
@@ -223,7 +227,7 @@ fn columns(
     let role = table.left + widest + gap;
     table.roles = match right - role {
         _ if !has_logs(beside) => 0,
-        2_700.. if scene.extras.is_on_slide => ROLES_SHORT,
+        2_700.. if scene.spec.is_on_slide => ROLES_SHORT,
         6_400.. if pitch >= 440 => ROLES,
         3_500.. if pitch >= 440 => ROLES_MEDIUM,
         3_300.. => ROLES_SHORT,
@@ -231,7 +235,7 @@ fn columns(
         _ => 0,
     };
     table.names = (class, font, widest);
-    table.is_on_slide = scene.extras.is_on_slide;
+    table.is_on_slide = scene.spec.is_on_slide;
     table.cell = cell_height(pitch, frame, table.is_on_slide);
     let left = if frame.is_narrow() { 160 } else { 280 };
     Rows {

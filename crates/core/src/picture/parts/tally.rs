@@ -5,8 +5,8 @@ use super::count::{enough, needed, share, subject};
 use super::font::Font;
 use super::layout::{Bounds, count};
 use super::node::latest_view;
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Form, Length, Point, Shape};
-use crate::scene::Scene;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::headline::Count;
 use quorarium_engine::protocol::inspect::PhaseState;
@@ -34,7 +34,7 @@ const PHASE: i32 = 290;
 const PHASE_LEAST: i32 = 190;
 
 /// Draws a tally: as a column if the area is high enough, and otherwise as a line of height [`LINE`].
-pub(crate) fn shape(scene: &Scene, counted: &Count, area: Bounds) -> Shape {
+pub(crate) fn shape(scene: &ShownScene, counted: &Count, area: Bounds) -> Shape {
     let width = area.right - area.left;
     let height = area.bottom - area.top;
     let (indent, parts) = match height >= COLUMN_LOWEST {
@@ -54,8 +54,8 @@ pub(crate) fn divider(area: Bounds) -> Shape {
 
 /// True if this node is one of those that decided the scene's key moment, or if it has the entry
 /// that an author's caption is about.
-pub(crate) fn is_decisive(scene: &Scene, counted: &Count, node: NodeId) -> bool {
-    if scene.extras.is_about_entry {
+pub(crate) fn is_decisive(scene: &ShownScene, counted: &Count, node: NodeId) -> bool {
+    if scene.is_about_entry {
         return (counted.known | counted.late | counted.unheard).contains(node);
     }
     scene.moment.is_some()
@@ -72,7 +72,7 @@ pub(crate) fn highlight(key: String, Bounds { left, top, right, bottom }: Bounds
 
 /// The class for the color of a count: that of the counting node's term, or else of the highest
 /// term among the counted nodes.
-pub(crate) fn hue(scene: &Scene, counted: &Count) -> String {
+pub(crate) fn hue(scene: &ShownScene, counted: &Count) -> String {
     let epoch = |node: NodeId| Some(latest_view(scene.nodes.get(node.index())?)?.epoch);
     let highest = || counted.known.iter().filter_map(epoch).max();
     scene.hue(counted.owner.and_then(epoch).or_else(highest).unwrap_or_default())
@@ -94,11 +94,11 @@ fn fitted(key: &str, class: &str, at: Point, words: &str, width: i32) -> Shape {
 }
 
 /// Says how many are enough, as a label and not as a sentence.
-fn requirement(scene: &Scene, counted: &Count) -> String {
+fn requirement(scene: &ShownScene, counted: &Count) -> String {
     without_period(&enough(scene, counted)).to_string()
 }
 
-fn column(scene: &Scene, counted: &Count, width: i32, height: i32) -> Vec<Shape> {
+fn column(scene: &ShownScene, counted: &Count, width: i32, height: i32) -> Vec<Shape> {
     let at = |y| Point::new(0, y);
     let number = share(counted);
     let size = if Font::inter(480, 650).width(&number) <= width { "of" } else { "of small" };
@@ -128,7 +128,7 @@ fn column(scene: &Scene, counted: &Count, width: i32, height: i32) -> Vec<Shape>
 /// Draws the number, then the title above the label. The bar follows the title, or stands below the
 /// number in a short line. The current phase and the quorum's size stand at the right end, as far as
 /// they fit.
-fn line(scene: &Scene, counted: &Count, width: i32) -> Vec<Shape> {
+fn line(scene: &ShownScene, counted: &Count, width: i32) -> Vec<Shape> {
     const UPPER: i32 = 140;
     const LOWER: i32 = 295;
     const SPACE: i32 = 100;
@@ -180,7 +180,7 @@ fn line(scene: &Scene, counted: &Count, width: i32) -> Vec<Shape> {
 }
 
 /// Draws one segment for each node that could be counted, and a stroke after those that are enough.
-fn bar(scene: &Scene, counted: &Count, area: Bounds) -> Shape {
+fn bar(scene: &ShownScene, counted: &Count, area: Bounds) -> Shape {
     let all = count(counted.of.max(1));
     let height = area.bottom - area.top;
     let gap = ((area.right - area.left) / all / 6).min(50);
@@ -204,7 +204,7 @@ fn bar(scene: &Scene, counted: &Count, area: Bounds) -> Shape {
 type Phase = (&'static str, PhaseState);
 
 /// The title and the phases of a count's checklist. Without one, they are those of the leader's view.
-fn phases<'c>(scene: &Scene, counted: &'c Count) -> (&'c str, Vec<Phase>) {
+fn phases<'c>(scene: &ShownScene, counted: &'c Count) -> (&'c str, Vec<Phase>) {
     let Some(list) = &counted.checklist else {
         return ("", scene.phases().iter().map(|it| (lookup(it.name), it.state)).collect());
     };
@@ -224,7 +224,13 @@ fn current(phases: &[Phase]) -> Option<Phase> {
 }
 
 /// Draws the phases below their title. A low column has only the current one.
-fn checklist(scene: &Scene, counted: &Count, top: i32, width: i32, room: i32) -> Option<Shape> {
+fn checklist(
+    scene: &ShownScene,
+    counted: &Count,
+    top: i32,
+    width: i32,
+    room: i32,
+) -> Option<Shape> {
     let (title, mut phases) = phases(scene, counted);
     if room < PHASE_LEAST * count(phases.len()) {
         phases = current(&phases).into_iter().collect();

@@ -4,8 +4,9 @@ use super::font::Font;
 use super::layout::{Layout, Rows};
 use super::rows::{glow, is_free_below};
 use super::table::TERM_LABEL;
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Form, Point, Shape};
-use crate::scene::{NodeScene, Scene};
+use crate::scene::NodeScene;
 use quorarium_engine::protocol::value::Value;
 use quorarium_engine::translation::tr;
 
@@ -32,9 +33,9 @@ fn pairs(node: &NodeScene) -> Vec<(&String, &Value)> {
     }
 }
 
-pub(in crate::picture) fn is_shown(scene: &Scene, layout: &Layout) -> bool {
+pub(in crate::picture) fn is_shown(scene: &ShownScene, layout: &Layout) -> bool {
     let has_values = || scene.nodes.iter().any(|node| !pairs(node).is_empty());
-    scene.extras.values.unwrap_or_else(|| layout.frame.width >= ROOMY && has_values())
+    scene.values.unwrap_or_else(|| layout.frame.width >= ROOMY && has_values())
 }
 
 pub(in crate::picture) fn is_below(rows: Rows) -> bool {
@@ -48,12 +49,12 @@ fn drop_below(rows: Rows) -> i32 {
 }
 
 /// True if the values stand directly below the logs.
-pub(in crate::picture) fn is_right_below(scene: &Scene, layout: &Layout) -> bool {
+pub(in crate::picture) fn is_right_below(scene: &ShownScene, layout: &Layout) -> bool {
     is_below(layout.rows) && drop_below(layout.rows) == BELOW_LOG && is_shown(scene, layout)
 }
 
 /// True if the values leave no room for the labels above the next row's entries.
-pub(in crate::picture) fn hides_term_labels(scene: &Scene, layout: &Layout) -> bool {
+pub(in crate::picture) fn hides_term_labels(scene: &ShownScene, layout: &Layout) -> bool {
     is_right_below(scene, layout) && layout.rows.gap() < BELOW_LOG + HEIGHT + TERM_LABEL
 }
 
@@ -96,13 +97,17 @@ fn text(node: &NodeScene, layout: &Layout) -> String {
 }
 
 /// The width that the values take from the logs.
-pub(in crate::picture) fn column_width(scene: &Scene, layout: &Layout) -> i32 {
+pub(in crate::picture) fn column_width(scene: &ShownScene, layout: &Layout) -> i32 {
     let is_column = is_shown(scene, layout) && !is_below(layout.rows);
     if is_column { GAP + PADDING / 2 + widest(layout) } else { 0 }
 }
 
 /// The width that a node's value takes from the line below its log.
-pub(in crate::picture) fn width_below(scene: &Scene, node: &NodeScene, layout: &Layout) -> i32 {
+pub(in crate::picture) fn width_below(
+    scene: &ShownScene,
+    node: &NodeScene,
+    layout: &Layout,
+) -> i32 {
     match is_right_below(scene, layout) {
         true => title_width() + PADDING + Font::VALUE.width(&text(node, layout)) + GAP,
         false => 0,
@@ -111,8 +116,8 @@ pub(in crate::picture) fn width_below(scene: &Scene, node: &NodeScene, layout: &
 
 /// Draws the values. Their column, if they have one, starts at `left`. A value that the last step changed is highlighted.
 pub(in crate::picture) fn shapes(
-    scene: &Scene,
-    before: Option<&Scene>,
+    scene: &ShownScene,
+    before: Option<&ShownScene>,
     layout: &Layout,
     left: i32,
 ) -> Option<Shape> {

@@ -3,7 +3,7 @@
 use super::layout::Beside;
 use super::target::Target;
 use crate::picture::Frame;
-use crate::scene::Scene;
+use crate::picture::shown::ShownScene;
 use quorarium_engine::protocol::time::Micros;
 
 /// The view options of the stage.
@@ -25,5 +25,5 @@ pub struct Seen<'a> {
     /// The selected target.
     pub selected: Option<Target>,
     /// The scene one step before.
-    pub before: Option<&'a Scene>,
+    pub before: Option<&'a ShownScene>,
 }

@@ -2,12 +2,13 @@
 
 use super::layout::{Layout, along};
 use super::node::latest_view;
+use crate::picture::shown::ShownScene;
 use crate::picture::{Point, Shape};
-use crate::scene::{NodeScene, Scene};
+use crate::scene::NodeScene;
 use quorarium_engine::protocol::value::Value;
 
 /// The candidate in a node's recorded vote, as long as the election of that term is open.
-fn voted_for(scene: &Scene, node: &NodeScene) -> Option<usize> {
+fn voted_for(scene: &ShownScene, node: &NodeScene) -> Option<usize> {
     let votes = scene.leadership.votes?;
     let is_candidate =
         |it: &NodeScene| it.view.as_ref().is_some_and(|it| it.role == votes.candidate);
@@ -23,8 +24,8 @@ fn voted_for(scene: &Scene, node: &NodeScene) -> Option<usize> {
 
 /// Each voter with its candidate, while several candidates compete. A vote for the node itself has no
 /// arrow, and neither has one across a partition.
-fn arrows(scene: &Scene, layout: &Layout) -> impl Iterator<Item = (usize, usize)> {
-    let is_contested = scene.extras.rivals.len() > 1 && layout.is_ring();
+fn arrows(scene: &ShownScene, layout: &Layout) -> impl Iterator<Item = (usize, usize)> {
+    let is_contested = scene.rivals.len() > 1 && layout.is_ring();
     scene.nodes.iter().enumerate().filter(move |_| is_contested).filter_map(|(voter, node)| {
         let whom = voted_for(scene, node)?;
         (whom != voter && !layout.partition.separates(voter, whom)).then_some((voter, whom))
@@ -32,7 +33,7 @@ fn arrows(scene: &Scene, layout: &Layout) -> impl Iterator<Item = (usize, usize)
 }
 
 /// Draws the arrows.
-pub(in crate::picture) fn shapes(scene: &Scene, layout: &Layout) -> Vec<Shape> {
+pub(in crate::picture) fn shapes(scene: &ShownScene, layout: &Layout) -> Vec<Shape> {
     let arrow = |(voter, whom): (usize, usize)| {
         let (from, to) = (layout.edge(voter, whom), layout.edge(whom, voter));
         let (neck, tip) = (along(to, from, 170), along(to, from, 40));

@@ -2,7 +2,7 @@
 
 use super::flow::{Flow, HEADLINE, SMALL, STRONG, TITLE};
 use crate::assets::live::{current_styles, style_sheets};
-use crate::picture::layouts::description::{Assembled, Description};
+use crate::picture::layouts::assembly::Assembled;
 use crate::picture::layouts::space_time as diagram;
 use crate::picture::layouts::space_time::Arrangement;
 use crate::picture::layouts::stage;
@@ -12,6 +12,8 @@ use crate::picture::markup::svg;
 use crate::picture::parts::count::wrapped;
 use crate::picture::parts::layout::Beside;
 use crate::picture::parts::node;
+use crate::picture::shown::ShownScene;
+use crate::picture::spec::PictureSpec;
 use crate::picture::{Anchor, Form, Frame, Point, Shape, px};
 use crate::scenario::drawing::PictureKind;
 use crate::scene::consequences::LostWrite;
@@ -57,14 +59,14 @@ pub(crate) const STYLE: &str = ":root{--font-ui:Inter,Helvetica,Arial,sans-serif
 /// The picture of the present step: the headline, the cluster, and then the words. `style` is a sheet from
 /// [`stylesheet`], which [`svg::styled`] turns into literal colors and fonts.
 pub fn picture(session: &Session, width: u32, style: &str) -> String {
-    let description = Description::of_step(session);
+    let description = PictureSpec::of_step(session);
     match description.kind {
         PictureKind::SpaceTime => space_time(session, Arrangement::Rounds, width, style),
         _ => cluster(session, description, width, style),
     }
 }
 
-fn cluster(session: &Session, description: Description, width: u32, style: &str) -> String {
+fn cluster(session: &Session, description: PictureSpec, width: u32, style: &str) -> String {
     let _names = session.use_display_names();
     let picture = description.of_cluster().assemble(session, session.scene());
     if let Some(natural_frame) = picture.painter.natural_frame {
@@ -72,7 +74,11 @@ fn cluster(session: &Session, description: Description, width: u32, style: &str)
     }
 
     framed(session, &picture.scene, width, style, &|frame| {
-        let shapes = picture.shapes(frame, Beside::All, session.previous_scene().as_ref());
+        let shapes = picture.shapes(
+            frame,
+            Beside::All,
+            session.previous_scene().map(ShownScene::of).as_ref(),
+        );
         (shapes, stage::title(&picture.scene, session.protocol_title()))
     })
 }
@@ -109,7 +115,7 @@ fn unless_asked(session: &Session, shapes: Vec<Shape>) -> Vec<Shape> {
 pub fn space_time(session: &Session, arrangement: Arrangement, width: u32, style: &str) -> String {
     let _names = session.use_display_names();
     let style = format!("{style}{}", compact(current_styles(diagram::STYLE)));
-    let mut description = Description::of_step(session);
+    let mut description = PictureSpec::of_step(session);
     description.kind = PictureKind::SpaceTime;
     let scene = &description.assemble(session, session.scene()).scene;
     framed(session, scene, width, &style, &|frame| {
@@ -122,7 +128,7 @@ pub fn space_time(session: &Session, arrangement: Arrangement, width: u32, style
 type Draw<'a> = &'a dyn Fn(Frame) -> (Vec<Shape>, String);
 
 /// A picture with the headline above it and the words below it.
-fn framed(session: &Session, scene: &Scene, width: u32, style: &str, draw: Draw) -> String {
+fn framed(session: &Session, scene: &ShownScene, width: u32, style: &str, draw: Draw) -> String {
     let across = i32::try_from(width).unwrap_or_default();
     let room = across - 2 * MARGIN;
     let wrap = |text: &str| STRONG.lines(text, room);
@@ -173,7 +179,7 @@ fn framed(session: &Session, scene: &Scene, width: u32, style: &str, draw: Draw)
 
 /// The cluster for embedding in another page. It is as wide as a column of text, and follows the page's light or dark theme.
 pub fn figure(session: &Session) -> String {
-    cluster(session, Description::of_step(session), COLUMN, &stylesheet(Theme::Auto))
+    cluster(session, PictureSpec::of_step(session), COLUMN, &stylesheet(Theme::Auto))
 }
 
 fn heading_and_place(session: &Session, scene: &Scene) -> String {

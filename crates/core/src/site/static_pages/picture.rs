@@ -9,13 +9,14 @@ use crate::link::View;
 use crate::picture::charts::client_history;
 use crate::picture::charts::diagram::Diagram;
 use crate::picture::charts::multi_raft::{self, Moment};
-use crate::picture::layouts::description::Description;
 use crate::picture::layouts::space_time::{self, Arrangement};
 use crate::picture::layouts::stage;
 use crate::picture::marks::quorum;
 use crate::picture::markup::stylesheet::{Theme, stylesheet};
 use crate::picture::markup::svg;
 use crate::picture::parts::layout::Beside;
+use crate::picture::shown::ShownScene;
+use crate::picture::spec::PictureSpec;
 use crate::picture::stills::still;
 use crate::picture::{Frame, Shape};
 use crate::scenario::diagnostic::Diagnostic;
@@ -60,7 +61,7 @@ pub trait Drawn: Simulation {
 pub struct Still {
     /// An `svg` element for each of the two sizes.
     pub sizes: [String; 2],
-    pub scene: Scene,
+    pub scene: ShownScene,
     /// What it shows, in words.
     pub label: String,
     is_plain: bool,
@@ -69,8 +70,8 @@ pub struct Still {
 impl Still {
     pub fn of(session: &Session, player: &LessonPlayer) -> Still {
         let _names = session.use_display_names();
-        let description = player.description(session).of_cluster();
-        let (emphasis, is_plain) = (&description.emphasis, description.is_plain());
+        let description = player.picture_spec(session).of_cluster();
+        let is_plain = description.is_plain;
         let picture = description.assemble(session, session.scene());
         let (scene, stage) = (&picture.scene, picture.painter.stage);
 
@@ -78,7 +79,7 @@ impl Still {
             session.previous_scene().map(|before| description.assemble(session, before).scene);
         let quorums = if player.outlines_quorums() { session.quorums() } else { Vec::new() };
         let hides = &player.lesson().parts[player.part()].hides;
-        let hides_count = hides.contains(&Detail::Count) || emphasis.hides_count();
+        let hides_count = hides.contains(&Detail::Count) || description.hides_count();
         let beside = if hides_count { Beside::Logs } else { Beside::All };
         let sizes = if is_plain { PLAIN_SIZES } else { SIZES }.map(|(_, frame)| {
             let mut shapes = quorum::shapes(scene, &quorums, &(stage.layout)(scene, frame, beside));
@@ -96,7 +97,7 @@ impl Still {
 impl Drawn for Session {
     fn picture(&self, player: &LessonPlayer) -> Picture {
         let _names = self.use_display_names();
-        let description = player.description(self);
+        let description = player.picture_spec(self);
         // Running prose has its headlines only in the captions of figures, which a standalone still lacks.
         let is_diagram =
             description.kind == PictureKind::SpaceTime || player.view() == View::SpaceTime;
@@ -209,7 +210,7 @@ impl Picture {
     }
 
     /// The space-time diagram of a run, without the generated words that could give away an answer.
-    fn space_time(session: &Session, mut description: Description) -> Picture {
+    fn space_time(session: &Session, mut description: PictureSpec) -> Picture {
         description.kind = PictureKind::SpaceTime;
         let scene = description.assemble(session, session.scene()).scene;
         let own_style = current_styles(space_time::STYLE);

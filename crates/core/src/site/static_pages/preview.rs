@@ -82,7 +82,7 @@ fn draw(lesson: &Lesson, title: &str, subtitle: &str) -> Result<String, PlayErro
 }
 
 fn cluster(session: &Session, frame: Frame) -> Vec<Shape> {
-    let scene = session.scene();
+    let scene = session.shown_scene();
     let params = StageParams { frame, clock: scene.now, selected: None, beside: Beside::All };
     stage::of(&scene).picture(&scene, Seen::default(), params)
 }

@@ -3,7 +3,7 @@
 use super::Kind;
 use super::images::Images;
 use super::picture::{assemble, describe};
-use crate::picture::layouts::description::Assembled;
+use crate::picture::layouts::assembly::Assembled;
 use crate::picture::markup::flip_book::FlipBook;
 use crate::picture::stills::flow::MUTED;
 use crate::picture::{Frame, Shape};

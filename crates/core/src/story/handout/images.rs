@@ -3,7 +3,7 @@
 use super::picture::{assemble, describe, has_history_below, history};
 use super::{Entry, Kind, entries};
 use crate::assets::live::{current_styles, style_sheets};
-use crate::picture::layouts::description::Assembled;
+use crate::picture::layouts::assembly::Assembled;
 use crate::picture::layouts::plain;
 use crate::picture::layouts::space_time::{self, Arrangement};
 use crate::picture::markup::stylesheet::{Theme, stylesheet};
@@ -91,7 +91,7 @@ impl Images {
             start: place.step,
             place,
             lead_in: None,
-            caption: assemble(&session, &describe(&session, None, false)).scene.headline,
+            caption: assemble(&session, &describe(&session, None, false)).scene.headline.clone(),
             detail: None,
             notes: Vec::new(),
             subject: None,
@@ -132,7 +132,7 @@ impl Images {
         if look.is_slide {
             self.fit_slide(below);
         } else {
-            let height = |picture: Assembled| match picture.kind {
+            let height = |picture: Assembled| match picture.scene.spec.kind {
                 PictureKind::Plain | PictureKind::History => {
                     plain::natural_frame(&picture.scene, width).height
                 }
@@ -166,7 +166,7 @@ impl Images {
 
             // The stop that was too large for the last stage is tried first.
             let all_fit = (0..count).all(|_| {
-                let fits = match picture.kind {
+                let fits = match picture.scene.spec.kind {
                     PictureKind::Plain | PictureKind::History => {
                         plain::fits(&picture.scene, self.stage)
                     }
@@ -305,7 +305,7 @@ impl Images {
             &picture,
             (self.caption_style(self.stage.width), &entry.caption),
             entry.kind == Kind::Question,
-            &Trip::at_rest(&picture.scene, now),
+            &picture.scene.trips_at_rest(now),
             now,
         )
     }
@@ -343,10 +343,10 @@ impl Images {
             });
         }
 
-        if picture.kind == PictureKind::History || has_history_below(&self.session) {
+        if picture.scene.spec.kind == PictureKind::History || has_history_below(&self.session) {
             let (shapes, _, frame) =
                 history(&self.session, hides_counts, width - 2 * MARGIN as u32);
-            let above = if picture.kind == PictureKind::History {
+            let above = if picture.scene.spec.kind == PictureKind::History {
                 self.stage.height.saturating_sub(frame.height) / 3
             } else {
                 self.stage.height
@@ -386,15 +386,15 @@ impl Images {
 
     fn cluster(
         &self,
-        Assembled { scene, painter, kind }: &Assembled,
+        Assembled { scene, painter }: &Assembled,
         trips: &[Trip],
         clock: Micros,
     ) -> Vec<Shape> {
         let frame = self.stage;
-        if *kind == PictureKind::History {
+        if scene.spec.kind == PictureKind::History {
             return Vec::new();
         }
-        if *kind == PictureKind::SpaceTime {
+        if scene.spec.kind == PictureKind::SpaceTime {
             let section =
                 space_time::section(&self.session, scene.step, frame.width, Arrangement::Rounds);
             return space_time::picture(&section, scene, frame, Arrangement::Rounds, None);

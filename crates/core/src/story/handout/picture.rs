@@ -2,11 +2,11 @@
 
 use super::{Entry, Kind};
 use crate::picture::charts::client_history;
-use crate::picture::layouts::description::{Assembled, Description};
+use crate::picture::layouts::assembly::Assembled;
 use crate::picture::layouts::stage;
-use crate::picture::marks::emphasis::Emphasis;
 use crate::picture::markup::svg;
 use crate::picture::parts::layout::Beside;
+use crate::picture::spec::PictureSpec;
 use crate::picture::{Frame, Shape};
 use crate::scenario::drawing::PictureKind;
 use crate::session::Session;
@@ -56,12 +56,11 @@ impl Figures {
 }
 
 /// The picture of the session's present step. `entry` is the stop at which the run stands, if any.
-pub(super) fn describe(session: &Session, entry: Option<&Entry>, is_on_slide: bool) -> Description {
+pub(super) fn describe(session: &Session, entry: Option<&Entry>, is_on_slide: bool) -> PictureSpec {
     let caption = entry.map(|entry| entry.caption.as_str());
-    let mut emphasis = Emphasis::about(entry.and_then(|entry| entry.subject.clone()));
-    emphasis.favors_logs = true;
-    emphasis.is_on_slide = is_on_slide;
-    let description = Description::of_story(session, caption, emphasis);
+    let subject = entry.and_then(|entry| entry.subject.clone());
+    let base = PictureSpec { favors_logs: true, is_on_slide, ..PictureSpec::about(subject) };
+    let description = PictureSpec::of_story(session, caption, base);
 
     // The way from a stop with the history to the next one shows the cluster.
     if entry.is_none() && description.kind == PictureKind::History {
@@ -70,7 +69,7 @@ pub(super) fn describe(session: &Session, entry: Option<&Entry>, is_on_slide: bo
     description
 }
 
-pub(super) fn assemble(session: &Session, description: &Description) -> Assembled {
+pub(super) fn assemble(session: &Session, description: &PictureSpec) -> Assembled {
     let _names = session.use_display_names();
     description.assemble(session, session.scene())
 }

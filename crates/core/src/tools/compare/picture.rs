@@ -7,6 +7,7 @@ use crate::picture::layouts::stage;
 use crate::picture::parts::font::Font;
 use crate::picture::parts::target::Target;
 use crate::picture::parts::viewpoint::{Seen, StageParams};
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Form, Length, Point, Shape, px};
 use crate::scenario::phrase::NodeVerb;
 use crate::scenario::statement::Statement;
@@ -67,7 +68,7 @@ fn entries(scene: &Scene, command: &str) -> Vec<Target> {
 }
 
 /// Draws a cluster with the entries of a command highlighted. The picture is not interactive, so its shapes have no labels.
-pub fn watched(scene: &Scene, command: &str, look: StageParams) -> Vec<Shape> {
+pub fn watched(scene: &ShownScene, command: &str, look: StageParams) -> Vec<Shape> {
     let entries = entries(scene, command);
     let seen = Seen { selected: entries.first().copied(), before: None };
     let mut shapes = stage::of(scene).picture(scene, seen, look);
@@ -351,7 +352,7 @@ mod tests {
             for (run, rows) in comparison.runs.iter_mut().zip(rows) {
                 let step = run.step_at(Micros::from_millis(at));
                 run.session.seek(step);
-                let scene = run.session.scene();
+                let scene = run.session.shown_scene();
                 let frame = Frame { width: 480, height: 400 };
                 let look =
                     StageParams { frame, clock: scene.now, selected: None, beside: Beside::All };

@@ -97,7 +97,7 @@ fn row(flow: &mut Flow, comparison: &Comparison, run: &Run, at: Micros) {
 fn cluster(flow: &mut Flow, comparison: &Comparison, run: &Run, at: Micros) {
     header(flow, run);
     let (scene, frame) =
-        (run.session.scene(), Frame { width: flow.width as u32, height: CLUSTER.1 });
+        (run.session.shown_scene(), Frame { width: flow.width as u32, height: CLUSTER.1 });
     let params =
         StageParams { frame, clock: at.max(scene.now), selected: None, beside: Beside::All };
     let watched = comparison.watched.as_deref().unwrap_or_default();

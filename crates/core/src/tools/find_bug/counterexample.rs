@@ -6,11 +6,12 @@ use crate::picture::parts::layout::Beside;
 use crate::picture::parts::node::{kind_of, outline};
 use crate::picture::parts::pen::PixelPen;
 use crate::picture::parts::viewpoint::{Seen, StageParams};
+use crate::picture::shown::ShownScene;
 use crate::picture::{Frame, Shape};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse;
 use crate::scenario::statement::Statement;
-use crate::scene::{MessageScene, Scene};
+use crate::scene::MessageScene;
 use crate::session::Session;
 use crate::session::opening::open::open_scenario;
 use crate::session::opening::setup;
@@ -74,7 +75,7 @@ pub struct TraceStep {
     /// The node that took the step, or `None` for a step of the network or of a client.
     pub figure: Option<Figure>,
     /// The scene after the step.
-    pub scene: Scene,
+    pub scene: ShownScene,
 }
 
 /// The steps of a counterexample with the rule off, and the same steps with the rule on.
@@ -118,7 +119,7 @@ fn trace(session: &mut Session, last: u64) -> Vec<TraceStep> {
     let lines = session.tell(1, last.min(session.last_step()));
     let step = |line: TraceLine| {
         session.seek(line.event.step);
-        let scene = session.scene();
+        let scene = session.shown_scene();
         let figure = line.event.node.and_then(|node| scene.nodes.get(node.index())).map(|node| {
             let view = node.view.as_ref().filter(|_| node.up);
             let epoch = view.map(|it| it.epoch).unwrap_or_default();

@@ -1,10 +1,11 @@
 //! Opens the run of a Yes or of a failed attempt as a branch, and points the picture at what decides an answer.
 
 use crate::web::lab::state::LabState;
-use quorarium_core::picture::marks::emphasis::Emphasis;
 use quorarium_core::picture::parts::target::Target;
+use quorarium_core::picture::spec::PictureSpec;
 use quorarium_core::scenario::diagnostic::Diagnostic;
 use quorarium_core::scenario::parse::parse_statement;
+use quorarium_core::scenario::subject::{CountChoice, Counted};
 use quorarium_core::session::Session;
 use quorarium_core::session::past::bookmark::{Bookmark, BranchPoint};
 use quorarium_core::tools::can_this_happen::question::{Predicate, QuestionSubject};
@@ -12,6 +13,7 @@ use quorarium_core::tools::can_this_happen::roll_call;
 use quorarium_core::tools::can_this_happen::search::{Search, Verdict};
 use quorarium_core::tools::can_this_happen::topics::Topics;
 use quorarium_core::tools::find_bug::reach::Schedule;
+use quorarium_engine::protocol::headline::CountKind;
 use quorarium_engine::sim::event::EventKind;
 use quorarium_engine::sim::world::World;
 use quorarium_engine::translation::tr;
@@ -32,7 +34,7 @@ pub struct Shown {
     pub end: Bookmark,
     /// Each step with its sentence and its reason.
     pub steps: Vec<(u64, String, String)>,
-    emphasis: Emphasis,
+    emphasis: PictureSpec,
 }
 
 impl LabState {
@@ -57,7 +59,7 @@ impl LabState {
     }
 
     /// What the picture emphasizes while it shows an answer.
-    pub(crate) fn answer_emphasis(&self) -> Emphasis {
+    pub(crate) fn answer_emphasis(&self) -> PictureSpec {
         let shown = self.ask.shown.as_ref();
         let shown = shown.filter(|_| self.view_options.is_exploring && self.is_on_answer());
         let at_start = || self.answer_here().map(|it| emphasis(it, None, &self.ask.topics));
@@ -167,7 +169,7 @@ fn deciding_index(subject: &QuestionSubject, topics: &Topics) -> Option<u64> {
 /// Keeps the deciding entries in view. The last terms and the lengths of the logs decide who gets a
 /// vote, so the picture of such an election counts votes, and shows logs without their commands.
 /// `shown` is the goal whose run is open, if one is.
-fn emphasis(search: &Search, shown: Option<usize>, topics: &Topics) -> Emphasis {
+fn emphasis(search: &Search, shown: Option<usize>, topics: &Topics) -> PictureSpec {
     use Predicate::{EverLead, Lost, SafeToApply, VoteFor, WinNext};
 
     let predicate = search.question.as_ref().map(|it| &it.predicate);
@@ -176,16 +178,22 @@ fn emphasis(search: &Search, shown: Option<usize>, topics: &Topics) -> Emphasis 
     let goal = search.goals.get(shown.unwrap_or_default());
     let index = goal.and_then(|(subject, _)| deciding_index(subject, topics));
     if !counts_votes && index.is_none() {
-        return Emphasis::default();
+        return PictureSpec::default();
     }
 
-    let count = if counts_votes && shown.is_some() { "votes" } else { "" };
-    let extra = index.map(|index| format!("index {index}"));
-    let mut emphasis = Emphasis::parse(count, extra.as_slice()).unwrap_or_default();
-    emphasis.hides_commands =
-        !topics.protocol.has_slots() && topics.logs.iter().any(|it| it.len() > COMMANDS_MAX);
-    emphasis.favors_logs = true;
-    emphasis
+    let counted = if counts_votes && shown.is_some() {
+        Counted::Kind(CountKind::Votes)
+    } else {
+        Counted::Auto
+    };
+    let has_long_log = topics.logs.iter().any(|log| log.len() > COMMANDS_MAX);
+    PictureSpec {
+        count: CountChoice { counted, node: None },
+        index: index.filter(|index| *index > 0),
+        hides_commands: has_long_log && !topics.protocol.has_slots(),
+        favors_logs: true,
+        ..PictureSpec::default()
+    }
 }
 
 /// Goes to the end of the branch that holds a schedule, and creates that branch unless it exists.

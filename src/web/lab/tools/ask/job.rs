@@ -62,7 +62,7 @@ pub fn update(
     }
 
     commands::update(state);
-    appearance.emphasis = state.answer_emphasis();
+    appearance.base = state.answer_emphasis();
 
     let number = state.ask.count;
     let running = state.ask.search.as_ref().filter(|it| it.is_running);

@@ -37,8 +37,12 @@ pub fn partition(state: &LabState) -> Html {
 /// Draws the choice of a single link to cut.
 fn links(state: &LabState) -> Html {
     let scene = &*state.run.shown.scene;
-    let whole =
-        state.run.stage().links(scene).into_iter().filter(|link| !scene.cuts.contains(link));
+    let whole = state
+        .run
+        .stage()
+        .links(state.run.shown.scene.clone())
+        .into_iter()
+        .filter(|link| !scene.cuts.contains(link));
     let choice = |(from, to): (usize, usize)| {
         let (a, b) = (&scene.nodes[from].name, &scene.nodes[to].name);
         html! { <option value={format!("{a}-{b}")}>{ format!("{} – {}", displayed(a), displayed(b)) }</option> }

@@ -7,9 +7,9 @@ use crate::web::lab::state::LabState;
 use crate::web::lab::state::hands_on::kind;
 use quorarium_core::explain::stall::Writer;
 use quorarium_core::lesson::Control;
-use quorarium_core::picture::layouts::description::Description;
 use quorarium_core::picture::parts::node::role_name;
 use quorarium_core::picture::parts::target::Target;
+use quorarium_core::picture::spec::PictureSpec;
 use quorarium_core::scenario::picture_parts::PicturePart;
 use quorarium_core::scene::NodeScene;
 use quorarium_core::session::resolving::moves::Move;
@@ -18,7 +18,7 @@ use quorarium_engine::protocol::inspect::LogCell;
 use quorarium_engine::translation::{displayed, tr};
 
 /// `picture` says what the reader has been taught. Returns `None` if the object is gone.
-pub fn sentence(state: &LabState, picture: &Description, target: Target) -> Option<String> {
+pub fn sentence(state: &LabState, picture: &PictureSpec, target: Target) -> Option<String> {
     let scene = &state.run.shown.scene;
     Some(match target {
         Target::Node(place) => {
@@ -50,7 +50,7 @@ pub fn sentence(state: &LabState, picture: &Description, target: Target) -> Opti
 }
 
 /// Says no more about a node than the picture does.
-fn describe(node: &NodeScene, picture: &Description) -> String {
+fn describe(node: &NodeScene, picture: &PictureSpec) -> String {
     let (name, role) = (&node.name, role_name(node));
     let has_log = node.has_log && node.part.is_none() && picture.shows(PicturePart::Logs);
 
@@ -73,7 +73,7 @@ fn describe(node: &NodeScene, picture: &Description) -> String {
 }
 
 /// The usual actions that the goal does not withhold, and those of the kinds that its solution has.
-pub fn acts(state: &LabState, picture: &Description, target: Target) -> Vec<Act> {
+pub fn acts(state: &LabState, picture: &PictureSpec, target: Target) -> Vec<Act> {
     let hands_on = &state.hands_on;
     let is_server = matches!(target, Target::Node(place) if state.run.node(place).is_some_and(|node| node.program.is_none()));
     let is_terminal = state.run.shown.scene.kubectl().map(Target::Node) == Some(target);
@@ -150,7 +150,7 @@ fn invited(state: &LabState, target: Target) -> Option<Act> {
 }
 
 /// The lesson's next request or proposal, which stands in for the inspector's form.
-fn request(state: &LabState, picture: &Description, target: Target) -> Option<Act> {
+fn request(state: &LabState, picture: &PictureSpec, target: Target) -> Option<Act> {
     let (session, scene) = (state.run.session(), &state.run.shown.scene);
     let asked = state.asked_for.as_deref();
     let button = |label: &str, statement: String| {

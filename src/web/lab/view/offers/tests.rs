@@ -4,8 +4,8 @@ use super::bubble::{acts, sentence};
 use crate::web::action::UiAction;
 use crate::web::lab::state::LabState;
 use quorarium_core::lesson::Control;
-use quorarium_core::picture::layouts::description::Description;
 use quorarium_core::picture::parts::target::Target;
+use quorarium_core::picture::spec::PictureSpec;
 use quorarium_core::session::opening::open::open_scenario;
 
 const RAFT: &str = "cluster raft 3\ntimeout A\nsettle\n";
@@ -24,7 +24,7 @@ fn node(lab: &LabState, name: &str) -> Target {
 /// The sentence and the labels of a node's bubble.
 fn bubble(lab: &LabState, name: &str) -> (String, String) {
     let _names = lab.run.session().use_display_names();
-    let (picture, target) = (Description::of_step(lab.run.session()), node(lab, name));
+    let (picture, target) = (PictureSpec::of_step(lab.run.session()), node(lab, name));
     let labels = acts(lab, &picture, target)
         .into_iter()
         .map(|act| act.simple.map_or(act.label, str::to_string));

@@ -2,8 +2,8 @@
 
 use super::*;
 use quorarium_core::picture::Frame;
-use quorarium_core::picture::layouts::description::Description;
 use quorarium_core::picture::parts::layout::Beside;
+use quorarium_core::picture::spec::PictureSpec;
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::open::open_scenario;
 use std::f64::consts::TAU;
@@ -22,7 +22,7 @@ struct Picture {
 impl Picture {
     fn of(lines: &str, room: Frame) -> Picture {
         let session = open_scenario(&lines.replace("; ", "\n")).unwrap().session;
-        let picture = Description::of_step(&session).assemble(&session, session.scene());
+        let picture = PictureSpec::of_step(&session).assemble(&session, session.scene());
         let shapes = picture.shapes(picture.frame_for(room), Beside::All, None);
         Picture { session, shapes }
     }

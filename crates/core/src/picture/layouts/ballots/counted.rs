@@ -2,13 +2,14 @@
 
 use super::outcome::{self, Outcome};
 use crate::picture::parts::sign::Sign;
-use crate::scene::{MessageEnd, Scene};
+use crate::picture::shown::ShownScene;
+use crate::scene::MessageEnd;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::headline::CountKind;
 use quorarium_engine::protocol::inspect::LogCell;
 
 /// What the counting node has from an acceptor.
-pub fn sign(scene: &Scene, acceptor: usize) -> Option<Sign> {
+pub fn sign(scene: &ShownScene, acceptor: usize) -> Option<Sign> {
     let count = scene.count.as_ref()?;
     let node = NodeId(acceptor as u8);
     if (count.known | count.late).contains(node) {
@@ -25,7 +26,7 @@ pub fn sign(scene: &Scene, acceptor: usize) -> Option<Sign> {
 }
 
 /// The acceptors that decide the key moment: those whose report a proposer adopts, or else all that are counted.
-pub fn deciding(scene: &Scene) -> Vec<usize> {
+pub fn deciding(scene: &ShownScene) -> Vec<usize> {
     let Some(count) = scene.count.as_ref().filter(|_| scene.moment.is_some()) else {
         return Vec::new();
     };

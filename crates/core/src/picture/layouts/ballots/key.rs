@@ -10,7 +10,7 @@ use quorarium_engine::translation::tr;
 const IN_TWO_PARTS: u32 = 1_100;
 
 pub fn shapes(plan: &Plan) -> Vec<Shape> {
-    let has_nothing_to_explain = plan.scene.extras.is_lean && plan.scene.ballots.is_empty();
+    let has_nothing_to_explain = plan.scene.spec.is_lean && plan.scene.ballots.is_empty();
     if plan.footer != Footer::Key || has_nothing_to_explain {
         return Vec::new();
     }
@@ -22,7 +22,7 @@ pub fn shapes(plan: &Plan) -> Vec<Shape> {
 
     let [left, split] = [plan.whole.left, plan.rows.left];
     let right = key::end(plan.scene, plan.frame, plan.whole.right);
-    if plan.frame.width < IN_TWO_PARTS || plan.scene.extras.has_dials {
+    if plan.frame.width < IN_TWO_PARTS || plan.scene.spec.has_dials {
         add_replies(plan, &mut cells);
         return cells.shape(left, right, plan.frame).into_iter().collect();
     }
@@ -42,7 +42,7 @@ pub fn shapes(plan: &Plan) -> Vec<Shape> {
 fn add_replies(plan: &Plan, key: &mut Key) {
     key.add(Sample::Sign(Sign::Yes), tr!("Promise or Accepted"));
     key.add(Sample::Sign(Sign::No), "Nack");
-    if !plan.scene.extras.hides_count {
+    if !plan.scene.hides_count {
         key.add(Sample::Sign(Sign::Pending), tr!("reply in flight"));
     }
 }

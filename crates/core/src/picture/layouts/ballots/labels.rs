@@ -6,7 +6,8 @@ use crate::picture::parts::font::Font;
 use crate::picture::parts::layout::{Bounds, Layout};
 use crate::picture::parts::pen::Pen;
 use crate::picture::parts::tally;
-use crate::scene::{MessageEnd, NodeScene, Scene};
+use crate::picture::shown::ShownScene;
+use crate::scene::{MessageEnd, NodeScene};
 use quorarium_engine::protocol::epoch::Epoch;
 use quorarium_engine::protocol::inspect::{Glyph, NodeView};
 use quorarium_engine::translation::{lookup, tr};
@@ -63,7 +64,7 @@ fn aside(plan: &Plan, layout: &Layout, index: usize, pen: &mut Pen) {
     // An acceptor has no dock, so the card of its lie or of the subject stands at the receiver.
     let here = MessageEnd::Node(index);
     let has_card = messages.any(|it| {
-        let is_singled_out = it.is_changed || plan.scene.extras.message == Some(it.number);
+        let is_singled_out = it.is_changed || plan.scene.message == Some(it.number);
         it.from == here || (is_singled_out && it.to == here)
     });
     if plan.has_own_docks() && has_card {
@@ -147,7 +148,7 @@ fn adoption((wanted, proposes): (&str, &str), is_lit: bool, x: i32, area: Bounds
 
 /// Draws a ballot's number in its color, centered below a point.
 pub fn badge(
-    scene: &Scene,
+    scene: &ShownScene,
     (epoch, number): (Epoch, &str),
     (x, top): (i32, i32),
     room: i32,

@@ -1,7 +1,8 @@
 //! Which ballots the table shows, and what each acceptor did with them.
 
 use crate::picture::parts::node::latest_view;
-use crate::scene::{MessageEnd, MessageScene, Scene};
+use crate::picture::shown::ShownScene;
+use crate::scene::{MessageEnd, MessageScene};
 use quorarium_engine::protocol::headline::CountKind;
 use quorarium_engine::protocol::inspect::{
     BallotCell, BallotRow, LogCell, ProposalView, RequestStatus,
@@ -23,7 +24,11 @@ pub enum Outcome<'s> {
     Rejected,
 }
 
-pub fn outcome<'s>(scene: &'s Scene, ballot: &BallotRow, cell: &BallotCell) -> Option<Outcome<'s>> {
+pub fn outcome<'s>(
+    scene: &'s ShownScene,
+    ballot: &BallotRow,
+    cell: &BallotCell,
+) -> Option<Outcome<'s>> {
     use RequestStatus::{Done, Refused, Writing};
     let mut replies = replies(scene, ballot, cell.acceptor);
     let promise = replies.find(|it| scene.message_kinds.electing.contains(&it.kind));
@@ -48,7 +53,7 @@ pub fn outcome<'s>(scene: &'s Scene, ballot: &BallotRow, cell: &BallotCell) -> O
 
 /// An acceptor's replies to a ballot that are in flight.
 pub fn replies<'s>(
-    scene: &'s Scene,
+    scene: &'s ShownScene,
     ballot: &BallotRow,
     acceptor: usize,
 ) -> impl Iterator<Item = &'s MessageScene> + use<'s> {
@@ -58,19 +63,19 @@ pub fn replies<'s>(
 }
 
 /// The state of a running proposer whose latest ballot is this one.
-fn proposal<'s>(scene: &'s Scene, ballot: &BallotRow) -> Option<&'s ProposalView> {
+fn proposal<'s>(scene: &'s ShownScene, ballot: &BallotRow) -> Option<&'s ProposalView> {
     let mut proposals =
         scene.nodes.iter().filter_map(|node| node.view.as_ref()?.proposal.as_deref());
     proposals.find(|it| it.epoch == ballot.epoch)
 }
 
 /// All ballots of a scene, from the highest down.
-pub fn all(scene: &Scene) -> impl Iterator<Item = &BallotRow> {
+pub fn all(scene: &ShownScene) -> impl Iterator<Item = &BallotRow> {
     scene.ballots.iter().chain(&scene.extras.older_ballots)
 }
 
 /// The ballot whose promises or acceptances the tally counts.
-pub fn counted(scene: &Scene) -> Option<&BallotRow> {
+pub fn counted(scene: &ShownScene) -> Option<&BallotRow> {
     let count = scene.count.as_ref();
     let count = count.filter(|it| matches!(it.kind, CountKind::Promises | CountKind::Accepts))?;
     all(scene).find(|ballot| ballot.number == count.what)
@@ -78,7 +83,7 @@ pub fn counted(scene: &Scene) -> Option<&BallotRow> {
 
 /// The ballots that matter most, from the lowest to the highest. A ballot in which a value was first chosen comes first,
 /// then the counted one, the highest, those that an acceptor would report, and those that are in progress.
-pub fn shown(scene: &Scene, most: usize) -> Vec<&BallotRow> {
+pub fn shown(scene: &ShownScene, most: usize) -> Vec<&BallotRow> {
     let rank = |ballot: &BallotRow| {
         let repeats =
             |it: &BallotRow| it.chosen && it.value == ballot.value && it.epoch < ballot.epoch;

@@ -7,8 +7,8 @@ use crate::picture::parts::layout::{Beside, Bounds, Layout, count, tenths};
 use crate::picture::parts::node::is_long;
 use crate::picture::parts::pen::row_name_style;
 use crate::picture::parts::tally;
+use crate::picture::shown::ShownScene;
 use crate::picture::{Frame, Point};
-use crate::scene::Scene;
 
 /// The space for the ballot numbers above the rows, and for the verdicts below them.
 pub const HEAD: i32 = 280;
@@ -57,9 +57,9 @@ pub enum Footer {
 }
 
 impl Footer {
-    fn of(scene: &Scene, frame: Frame, is_stacked: bool) -> Footer {
+    fn of(scene: &ShownScene, frame: Frame, is_stacked: bool) -> Footer {
         match () {
-            () if scene.extras.has_outlines => Footer::Legend,
+            () if scene.spec.has_outlines => Footer::Legend,
             () if frame.width < WITH_DOCK_IN_NETWORK && !is_stacked => Footer::Dock,
             () => Footer::Key,
         }
@@ -67,16 +67,16 @@ impl Footer {
 }
 
 /// The whole frame, without the last line if a lab's dials lie over that.
-fn above_dials(scene: &Scene, frame: Frame) -> Bounds {
+fn above_dials(scene: &ShownScene, frame: Frame) -> Bounds {
     let whole = Bounds::of(frame);
-    match scene.extras.has_dials {
+    match scene.spec.has_dials {
         true => Bounds { bottom: Bounds::within(frame).bottom, ..whole },
         false => whole,
     }
 }
 
 pub struct Plan<'s> {
-    pub scene: &'s Scene,
+    pub scene: &'s ShownScene,
     pub frame: Frame,
     pub whole: Bounds,
     /// The part of the picture with the nodes.
@@ -100,7 +100,7 @@ pub struct Plan<'s> {
 }
 
 impl<'s> Plan<'s> {
-    pub fn new(scene: &'s Scene, frame: Frame) -> Plan<'s> {
+    pub fn new(scene: &'s ShownScene, frame: Frame) -> Plan<'s> {
         let mut whole = Bounds::within(frame);
         let is_stacked = whole.is_stacked(frame);
         let footer = Footer::of(scene, frame, is_stacked);
@@ -121,7 +121,7 @@ impl<'s> Plan<'s> {
         let gutter = if is_aligned { FOLD } else { (widest.unwrap_or(0) + 70).clamp(FOLD, 840) };
 
         // A lesson that outlines quorums and counts nothing needs the tally's line for the legend.
-        let is_blank = footer == Footer::Legend && scene.extras.hides_count;
+        let is_blank = footer == Footer::Legend && scene.hides_count;
         let line = if is_blank { 0 } else { TALLY_HEIGHT };
         let (network, rows, tally) = match is_stacked {
             true => stacked(whole, gutter, line, count(acceptors.len())),

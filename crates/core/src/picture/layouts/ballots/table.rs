@@ -11,8 +11,8 @@ use crate::picture::parts::pen::Pen;
 use crate::picture::parts::rows::memory_tag;
 use crate::picture::parts::target::Target;
 use crate::picture::parts::{sign, tally};
+use crate::picture::shown::ShownScene;
 use crate::picture::{Form, Point, Shape};
-use crate::scene::Scene;
 use quorarium_engine::protocol::inspect::{BallotCell, BallotRow, LogCell};
 use quorarium_engine::protocol::sort::sort_by_number;
 use quorarium_engine::translation::tr;
@@ -30,14 +30,14 @@ const MOST: i32 = 5;
 
 struct Table<'a> {
     plan: &'a Plan<'a>,
-    before: Option<&'a Scene>,
+    before: Option<&'a ShownScene>,
     /// The acceptors from the top down, which a partition reorders.
     order: Vec<usize>,
     /// The acceptors whose rows are highlighted.
     lit: Vec<usize>,
 }
 
-pub fn draw(plan: &Plan, layout: &Layout, before: Option<&Scene>, pen: &mut Pen) {
+pub fn draw(plan: &Plan, layout: &Layout, before: Option<&ShownScene>, pen: &mut Pen) {
     let scene = plan.scene;
     let rows = plan.rows;
     let table = Table { before, lit: counted::deciding(scene), ..Table::new(plan, layout) };
@@ -70,7 +70,7 @@ pub fn draw(plan: &Plan, layout: &Layout, before: Option<&Scene>, pen: &mut Pen)
 }
 
 /// The ballots that fit into an area, with their columns. The counted ballot, or else the highest, takes the spare width.
-fn columns(scene: &Scene, area: Bounds) -> Vec<(&BallotRow, Bounds)> {
+fn columns(scene: &ShownScene, area: Bounds) -> Vec<(&BallotRow, Bounds)> {
     let ballots =
         shown(scene, (1 + (area.width() - WITH_REPORTS) / NARROWEST).clamp(2, MOST) as usize);
     let wide =
@@ -100,7 +100,7 @@ fn large_width(text: &str) -> i32 {
 }
 
 /// The center and the radius of the sign in a node's row, if that node is an acceptor.
-pub fn sign_place(scene: &Scene, layout: &Layout, node: usize) -> Option<(Point, i32)> {
+pub fn sign_place(scene: &ShownScene, layout: &Layout, node: usize) -> Option<(Point, i32)> {
     let plan = Plan::new(scene, layout.frame);
     plan.acceptors.contains(&node).then(|| Table::new(&plan, layout).sign_place(node))
 }
@@ -207,7 +207,7 @@ impl<'a> Table<'a> {
             }
         }
 
-        if ballot.chosen && !scene.extras.hides_count {
+        if ballot.chosen && !scene.hides_count {
             let value = abbreviated(ballot.value.as_deref().unwrap_or_default(), 600);
             let words = tr!("{value} is chosen", value);
             let words = if Font::inter(140, 650).width(&words) <= cells.width() {
@@ -233,7 +233,7 @@ impl<'a> Table<'a> {
         let width = (area.width() - 60).min(960);
         let height = (area.height() - 60).min(380);
 
-        let was_accepted = |before: &Scene| {
+        let was_accepted = |before: &ShownScene| {
             let mut same =
                 outcome::all(before).filter(|it| it.epoch == ballot.epoch).flat_map(|it| &it.cells);
             same.any(|it| (it.acceptor, it.accept) == (cell.acceptor, cell.accept))
@@ -265,7 +265,7 @@ impl<'a> Table<'a> {
 }
 
 /// Says how an acceptor has replied to a ballot that it has not accepted, in as many words as fit.
-fn reply(scene: &Scene, outcome: Outcome, is_lit: bool, area: Bounds, pen: &mut Pen) {
+fn reply(scene: &ShownScene, outcome: Outcome, is_lit: bool, area: Bounds, pen: &mut Pen) {
     let y = area.row(0, 1);
     let is_full = area.width() >= WITH_FULL_REPORTS;
     let has_room = area.width() >= WITH_REPORTS;
@@ -322,7 +322,7 @@ fn reply(scene: &Scene, outcome: Outcome, is_lit: bool, area: Bounds, pen: &mut 
 }
 
 /// Draws a reported proposal at the start of an area, in the color of its own ballot. Its number is left out before its value.
-fn chip(scene: &Scene, report: &LogCell, area: Bounds, pen: &mut Pen) {
+fn chip(scene: &ShownScene, report: &LogCell, area: Bounds, pen: &mut Pen) {
     let value = abbreviated(&report.label, area.width() - 80);
     let width_of = |text: &str| Font::VALUE.width(text) + 120;
     let whole = format!("{} {value}", report.number);

@@ -6,18 +6,18 @@ use super::outcome::{Outcome, outcome, shown};
 use crate::picture::Frame;
 use crate::picture::parts::layout::{Beside, Layout};
 use crate::picture::parts::sign::Sign;
-use crate::scene::Scene;
+use crate::picture::shown::ShownScene;
 use crate::session::opening::open::open_within;
 
-fn scene(script: &str) -> Scene {
-    open_within(script, None).unwrap().session.scene()
+fn scene(script: &str) -> ShownScene {
+    open_within(script, None).unwrap().session.shown_scene()
 }
 
 const PREPARED: &str = "cluster paxos proposers=2 acceptors=3 learners=1\ntimers manual\nnetwork manual\n\
     propose P1 tea\ndeliver P1->* Prepare all\n";
 
 /// What each acceptor did with a ballot, in a form that outlives the scene.
-fn outcomes(scene: &Scene, number: &str) -> Vec<String> {
+fn outcomes(scene: &ShownScene, number: &str) -> Vec<String> {
     let ballot = scene.ballots.iter().find(|it| it.number == number).unwrap();
     let words = |cell| match outcome(scene, ballot, cell).unwrap() {
         Outcome::Reports(Some(report)) => format!("{} {}", report.number, report.label),
@@ -27,7 +27,7 @@ fn outcomes(scene: &Scene, number: &str) -> Vec<String> {
     ballot.cells.iter().map(words).collect()
 }
 
-fn signs(scene: &Scene) -> Vec<Option<Sign>> {
+fn signs(scene: &ShownScene) -> Vec<Option<Sign>> {
     super::acceptors(scene).map(|acceptor| sign(scene, acceptor)).collect()
 }
 

@@ -5,7 +5,8 @@
 use super::of;
 use crate::picture::parts::font::Font;
 use crate::picture::parts::layout::{Rows, count};
-use crate::scene::{NodeScene, Scene};
+use crate::picture::shown::ShownScene;
+use crate::scene::NodeScene;
 use quorarium_engine::protocol::headline::{Count, CountKind};
 use quorarium_engine::protocol::inspect::Signatures;
 
@@ -55,7 +56,7 @@ impl ShownCertificate {
 
 /// The certificates of the view change or the request that an author has chosen or that is being counted. Once a request is over,
 /// the checkpoint that covers it takes their place.
-pub fn subjects(scene: &Scene, counted: Option<&Count>) -> Vec<ShownCertificate> {
+pub fn subjects(scene: &ShownScene, counted: Option<&Count>) -> Vec<ShownCertificate> {
     let all =
         |title: &'static str| scene.nodes.iter().flat_map(of).filter(move |it| it.title == title);
     let latest = |title| all(title).map(|it| it.number).max();
@@ -68,16 +69,16 @@ pub fn subjects(scene: &Scene, counted: Option<&Count>) -> Vec<ShownCertificate>
         }
     };
 
-    let running = counted.or(scene.extras.counts.first());
+    let running = counted.or(scene.counts.first());
 
     // A client counts the replies to a committed request, although a later number may be open.
     let committed = all("Commit").filter(|it| it.is_complete).map(|it| it.number).max();
     let counted_sequence = running.and_then(|it| it.entry.or(it.client.and(committed)));
-    let chosen = scene.extras.index;
+    let chosen = scene.index;
     let sequence = chosen.or(counted_sequence).or(latest("Prepare")).unwrap_or_default();
 
     let is_changing = |it: &&Count| it.kind == CountKind::ViewChanges;
-    let others = scene.extras.counts.iter().filter(|_| counted.is_none());
+    let others = scene.counts.iter().filter(|_| counted.is_none());
     if let Some(view) = counted.into_iter().chain(others).find(is_changing) {
         let view = view.what.parse().unwrap_or_default();
         let proved = all("Prepare").filter(|it| it.is_complete).map(|it| it.number).max();

@@ -6,8 +6,8 @@ use crate::picture::parts::layout::{Bounds, Rows};
 use crate::picture::parts::node::shortened;
 use crate::picture::parts::viewpoint::Seen;
 use crate::picture::parts::{count, tally};
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Form, Point, Shape};
-use crate::scene::Scene;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::headline::Count;
 use quorarium_engine::translation::tr;
@@ -23,7 +23,7 @@ fn right(rows: Rows) -> i32 {
 }
 
 /// The width of the results, if the replies differ.
-fn width(scene: &Scene) -> Option<i32> {
+fn width(scene: &ShownScene) -> Option<i32> {
     let results = scene.extras.differing_replies.iter();
     let longest =
         results.map(|(_, result)| Font::VALUE.width(&shortened(result, LETTERS))).max()?;
@@ -31,12 +31,12 @@ fn width(scene: &Scene) -> Option<i32> {
 }
 
 /// Where the logs and the certificates end, so that they leave room for the results.
-pub fn right_of_logs(scene: &Scene, rows: Rows) -> i32 {
+pub fn right_of_logs(scene: &ShownScene, rows: Rows) -> i32 {
     width(scene).map_or(rows.log.1, |width| rows.log.1.min(right(rows) - width - 60))
 }
 
 /// Draws the column, if the replies differ or the tally counts them.
-pub fn shape(scene: &Scene, counted: Option<&Count>, rows: Rows, seen: Seen) -> Option<Shape> {
+pub fn shape(scene: &ShownScene, counted: Option<&Count>, rows: Rows, seen: Seen) -> Option<Shape> {
     let mut parts = match width(scene) {
         Some(width) => results(scene, rows, width),
         None => signs(scene, counted.filter(|it| it.client.is_some())?, rows, seen),
@@ -47,7 +47,7 @@ pub fn shape(scene: &Scene, counted: Option<&Count>, rows: Rows, seen: Seen) -> 
     Some(Shape::new("replies", "", Point::default(), Form::Group { parts }))
 }
 
-fn results(scene: &Scene, rows: Rows, width: i32) -> Vec<Shape> {
+fn results(scene: &ShownScene, rows: Rows, width: i32) -> Vec<Shape> {
     let height = rows.cell().min(300);
     let result = |(node, result): &(NodeId, String)| {
         let base = Point::new(width / 2, height / 2 + 44);
@@ -64,7 +64,7 @@ fn results(scene: &Scene, rows: Rows, width: i32) -> Vec<Shape> {
     scene.extras.differing_replies.iter().map(result).collect()
 }
 
-fn signs(scene: &Scene, counted: &Count, rows: Rows, seen: Seen) -> Vec<Shape> {
+fn signs(scene: &ShownScene, counted: &Count, rows: Rows, seen: Seen) -> Vec<Shape> {
     let side = 2 * (rows.sign() + 50).min(rows.pitch / 2 - 10);
     let highlight = |node: NodeId| {
         let center = Point::new(rows.mark, rows.middle(node.index()));

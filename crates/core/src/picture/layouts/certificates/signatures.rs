@@ -2,15 +2,15 @@
 
 use super::columns::Column;
 use crate::picture::parts::sign::initial;
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Form, Length, Point, Shape};
-use crate::scene::Scene;
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::inspect::Signatures;
 use quorarium_engine::translation::tr;
 
 /// Draws a node's certificate in the color of its view. Without one, all places are empty.
 pub fn shape(
-    scene: &Scene,
+    scene: &ShownScene,
     owner: usize,
     column: &Column,
     certificate: Option<&Signatures>,
@@ -43,7 +43,7 @@ pub fn shape(
 
 /// Draws one place with the initial of its signer. A vote that does not count is struck out.
 fn place(
-    scene: &Scene,
+    scene: &ShownScene,
     column: &Column,
     position: usize,
     signature: Option<(NodeId, &str)>,

@@ -1,10 +1,11 @@
 //! The certificates in the rows, and the tally beside them.
 
 use crate::picture::layouts::stage;
-use crate::picture::marks::emphasis::Emphasis;
 use crate::picture::parts::layout::Beside;
 use crate::picture::parts::target::Target;
 use crate::picture::parts::viewpoint::{Seen, StageParams};
+use crate::picture::spec::PictureSpec;
+use crate::picture::test_support::spec;
 use crate::picture::{Form, Frame, Shape};
 use crate::session::opening::open::open_scenario;
 
@@ -16,7 +17,7 @@ const LYING: &str = "cluster pbft 4; network manual; byzantine D; request x=1; d
     deliver A->* all; change D->B Prepare request=x=9";
 
 fn picture(scenario: &str, frame: Frame, selected: Option<usize>) -> Vec<Shape> {
-    let scene = open_scenario(&scenario.replace("; ", "\n")).unwrap().session.scene();
+    let scene = open_scenario(&scenario.replace("; ", "\n")).unwrap().session.shown_scene();
     let look = StageParams { frame, clock: scene.now, selected, beside: Beside::All };
     let seen = Seen { selected: selected.map(Target::Node), before: None };
     stage::of(&scene).picture(&scene, seen, look)
@@ -69,8 +70,7 @@ fn the_tally_follows_the_selected_replica_or_else_the_honest_one_that_is_furthes
 #[test]
 fn the_subject_is_never_folded_to_make_room_for_the_certificates() {
     let text = format!("cluster pbft 4\n{}", "request x=1\nrun 50ms\n".repeat(3));
-    let mut scene = open_scenario(&text).unwrap().session.scene();
-    Emphasis::parse("", &["about entry 2".to_string()]).unwrap().apply(&mut scene);
+    let scene = spec("about entry 2").show(open_scenario(&text).unwrap().session.scene());
 
     for width in (700..1_400).step_by(20) {
         let frame = Frame { width, ..LAPTOP };
@@ -102,8 +102,8 @@ fn replies_that_differ_show_their_results_until_the_client_has_one() {
 fn the_certificates_are_those_of_the_index_that_an_author_has_chosen() {
     let text =
         "cluster pbft 4\nnetwork manual\nrequest x=1\nsettle\nrequest x=2 as c2\ndeliver c2->A";
-    let mut scene = open_scenario(text).unwrap().session.scene();
-    Emphasis::parse("none", &["index 1".to_string()]).unwrap().apply(&mut scene);
+    let scene = PictureSpec { index: Some(1), ..spec("none") }
+        .show(open_scenario(text).unwrap().session.scene());
 
     let look =
         StageParams { frame: LAPTOP, clock: scene.now, selected: None, beside: Beside::Logs };
@@ -119,12 +119,10 @@ fn the_subject_of_a_slide_recolors_no_entry() {
     // A has equivocated at the first stop. At the second, B committed in another view than C and D.
     for stop in [7, 12] {
         session.seek(session.stops()[stop - 1].step);
-        let mut emphasis = Emphasis::parse("", &["about entry 2 for B".to_string()]).unwrap();
-        emphasis.is_on_slide = true;
-        let mut emphasized = session.scene();
-        emphasis.apply(&mut emphasized);
+        let emphasized =
+            PictureSpec { is_on_slide: true, ..spec("about entry 2 for B") }.show(session.scene());
 
-        let [before, after] = [session.scene(), emphasized].map(|scene| {
+        let [before, after] = [session.shown_scene(), emphasized].map(|scene| {
             [0, 1, 2, 3]
                 .map(|node| scene.cell_class(&scene.nodes[node].latest_view().unwrap().log[1]))
         });

@@ -9,7 +9,7 @@ use crate::picture::parts::layout::{Bounds, count};
 use crate::picture::parts::node;
 use crate::picture::parts::pen::Pen;
 use crate::picture::parts::target::Target;
-use crate::scene::Scene;
+use crate::picture::shown::ShownScene;
 use crate::services::etcd::store::{KeyValue, Store};
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::sort::sort_by_number;
@@ -52,7 +52,7 @@ enum Line<'s> {
 
 /// Draws the store after the selected entry, or else after all committed entries. Once a leader
 /// has lost committed entries, it draws what the cluster serves instead.
-fn draw(scene: &Scene, selected: Option<Target>, area: Bounds, pen: &mut Pen) {
+fn draw(scene: &ShownScene, selected: Option<Target>, area: Bounds, pen: &mut Pen) {
     let view = view(scene);
     let has_lost_entries = scene.broken.contains(&LEADER_COMPLETENESS);
     let served = view.served.as_ref().filter(|_| has_lost_entries);
@@ -125,7 +125,7 @@ fn add_keys<'s>(store: Option<&'s Store>, lines: &mut Lines<Line<'s>>) {
 }
 
 /// Adds the revision that each running member has reached.
-fn add_members(scene: &Scene, lines: &mut Lines<Line>) {
+fn add_members(scene: &ShownScene, lines: &mut Lines<Line>) {
     let members = scene.nodes.iter().enumerate().filter(|(_, node)| node.program.is_none());
     let revisions: Vec<String> = members
         .filter_map(|(index, node)| Some(format!("{} {}", node.name, notes(scene, index).pop()?)))
@@ -135,7 +135,7 @@ fn add_members(scene: &Scene, lines: &mut Lines<Line>) {
     }
 }
 
-fn add_leases(scene: &Scene, lines: &mut Lines<Line>) {
+fn add_leases(scene: &ShownScene, lines: &mut Lines<Line>) {
     let leases = &view(scene).leases;
     if !leases.is_empty() {
         lines.add(15, TITLE, Line::Title(tr!("Leases"), tr!("time left")));
@@ -147,7 +147,7 @@ fn add_leases(scene: &Scene, lines: &mut Lines<Line>) {
 
 /// Adds each client's last request, and then its last event and its watches. The picture has the
 /// request next to the client too, so the others matter more here.
-fn add_clients<'s>(scene: &'s Scene, lines: &mut Lines<Line<'s>>) {
+fn add_clients<'s>(scene: &'s ShownScene, lines: &mut Lines<Line<'s>>) {
     let nodes = scene.nodes.iter().enumerate();
     let clients = nodes.filter(|(_, node)| node.program.is_some() && !node.is_unused());
     for (item, (index, client)) in clients.enumerate() {
@@ -174,7 +174,7 @@ fn shortened(text: &str, width: i32) -> String {
 }
 
 /// Draws the time that a lease has left according to a leader.
-fn lease(scene: &Scene, leader: NodeId, id: u64, left: Micros, area: Bounds, pen: &mut Pen) {
+fn lease(scene: &ShownScene, leader: NodeId, id: u64, left: Micros, area: Bounds, pen: &mut Pen) {
     let ttl = view(scene).store.lease(id).map_or(1, |it| it.ttl.0);
     let width = (area.width() - 1_700).clamp(240, 2_000);
     lines::bar((area.left, area.top + 40), (width, 100), (100 * left.0.min(ttl) / ttl) as i32, pen);
@@ -186,7 +186,7 @@ fn lease(scene: &Scene, leader: NodeId, id: u64, left: Micros, area: Bounds, pen
 }
 
 /// Draws the revisions around the one that is shown. Each one represents the entry that created it.
-fn ruler(scene: &Scene, store: &Store, shown: u64, area: Bounds, pen: &mut Pen) {
+fn ruler(scene: &ShownScene, store: &Store, shown: u64, area: Bounds, pen: &mut Pen) {
     let Bounds { left, top, right, .. } = area;
     pen.text("lab2", left, top + 160, tr!("revision"));
 
@@ -210,7 +210,7 @@ fn ruler(scene: &Scene, store: &Store, shown: u64, area: Bounds, pen: &mut Pen) 
 
 /// The keys as of one revision.
 struct Table<'s> {
-    scene: &'s Scene,
+    scene: &'s ShownScene,
     revision: u64,
     has_leases: bool,
 }

@@ -4,8 +4,8 @@ use super::{id, kubernetes, view};
 use crate::picture::parts::layout::{Beside, Bounds, Layout, Port, count, tenths};
 use crate::picture::parts::node::is_long;
 use crate::picture::parts::tally;
+use crate::picture::shown::ShownScene;
 use crate::picture::{Frame, Point};
-use crate::scene::Scene;
 use crate::services::etcd::kubernetes::{API_SERVER, COMPONENTS, KUBECTL};
 use crate::services::etcd::view::View;
 use quorarium_engine::protocol::service::Program;
@@ -15,7 +15,7 @@ const TALLY_COLUMN: i32 = 1_700;
 const TALLY_LINE: i32 = tally::LINE + 20;
 
 pub struct Plan<'s> {
-    pub scene: &'s Scene,
+    pub scene: &'s ShownScene,
     pub view: &'s View,
     pub frame: Frame,
     pub whole: Bounds,
@@ -37,7 +37,7 @@ pub struct Plan<'s> {
 }
 
 impl<'s> Plan<'s> {
-    pub fn new(scene: &'s Scene, frame: Frame, kubectl: usize) -> Plan<'s> {
+    pub fn new(scene: &'s ShownScene, frame: Frame, kubectl: usize) -> Plan<'s> {
         let those = |are: &dyn Fn(&Program) -> bool| -> Vec<usize> {
             (0..scene.nodes.len()).filter(|at| scene.nodes[*at].program.is_some_and(are)).collect()
         };

@@ -7,7 +7,7 @@ use crate::picture::parts::font::Font;
 use crate::picture::parts::layout::Bounds;
 use crate::picture::parts::pen::Pen;
 use crate::picture::parts::sign::PADLOCK;
-use crate::scene::Scene;
+use crate::picture::shown::ShownScene;
 use crate::services::recipe::Lock;
 use crate::services::recipe::view::{Column, Session};
 use quorarium_engine::protocol::time::Micros;
@@ -26,7 +26,7 @@ pub(super) fn own_node_left(row: Bounds) -> i32 {
     row.right - WATCHERS - (row.width() * 28 / 100 - 50).clamp(500, 1_100) - LOCK
 }
 
-pub(super) fn draw(scene: &Scene, column: &Column, row: Bounds, pen: &mut Pen) {
+pub(super) fn draw(scene: &ShownScene, column: &Column, row: Bounds, pen: &mut Pen) {
     let y = row.row(0, 1);
     if column.is_wrong {
         pen.rect("differs", (row.left - 40, row.top), (row.width() + 80, row.height()), 80);
@@ -54,7 +54,7 @@ pub(super) fn draw(scene: &Scene, column: &Column, row: Bounds, pen: &mut Pen) {
 
 /// Draws the state of a client's session, and below it the client's last result. The bars appear
 /// only once the session is at risk.
-fn with_session(scene: &Scene, column: &Column, area: Bounds, pen: &mut Pen) {
+fn with_session(scene: &ShownScene, column: &Column, area: Bounds, pen: &mut Pen) {
     let client = &scene.nodes[column.client.index()];
     let server = column.server.filter(|_| column.is_connected);
     let state = match (column.session, server) {
@@ -76,7 +76,7 @@ fn with_session(scene: &Scene, column: &Column, area: Bounds, pen: &mut Pen) {
 }
 
 /// Draws what a client believes, and below it its session and whatever is wrong with the client.
-fn in_queue(scene: &Scene, column: &Column, area: Bounds, pen: &mut Pen) {
+fn in_queue(scene: &ShownScene, column: &Column, area: Bounds, pen: &mut Pen) {
     let y = area.row(0, 1);
     belief(scene, column, (area.left, y - 30), area.width(), pen);
 
@@ -96,7 +96,7 @@ fn in_queue(scene: &Scene, column: &Column, area: Bounds, pen: &mut Pen) {
 }
 
 /// What is wrong with a client, or else the number of events that it has received.
-fn trouble(scene: &Scene, column: &Column) -> String {
+fn trouble(scene: &ShownScene, column: &Column) -> String {
     let client = column.client.index();
     let is_cut =
         |server| [(client, server), (server, client)].iter().any(|it| scene.cuts.contains(it));
@@ -109,7 +109,7 @@ fn trouble(scene: &Scene, column: &Column) -> String {
     }
 }
 
-fn belief(scene: &Scene, column: &Column, (x, y): (i32, i32), width: i32, pen: &mut Pen) {
+fn belief(scene: &ShownScene, column: &Column, (x, y): (i32, i32), width: i32, pen: &mut Pen) {
     let class = if column.lock == Lock::Held { "verdict" } else { "remark" };
     if !scene.nodes[column.client.index()].up {
         pen.text("remark", x, y, tr!("crashed"));
@@ -119,7 +119,7 @@ fn belief(scene: &Scene, column: &Column, (x, y): (i32, i32), width: i32, pen: &
 }
 
 /// Draws a client's own node, after a padlock if it holds the lock, and before the clients that watch it.
-fn own_node(scene: &Scene, column: &Column, area: Bounds, pen: &mut Pen) {
+fn own_node(scene: &ShownScene, column: &Column, area: Bounds, pen: &mut Pen) {
     let Some(node) = &column.node else { return };
     let y = area.row(0, 1);
     let mut cell = Bounds { left: area.left + LOCK, right: area.right - WATCHERS, ..area };

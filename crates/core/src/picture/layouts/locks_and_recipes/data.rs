@@ -9,7 +9,7 @@ use crate::picture::parts::layout::{Bounds, count};
 use crate::picture::parts::node;
 use crate::picture::parts::pen::Pen;
 use crate::picture::parts::target::Target;
-use crate::scene::Scene;
+use crate::picture::shown::ShownScene;
 use crate::services::recipe::view::{Column, Node, Replica, View};
 use crate::services::recipe::{Kind, Token};
 use quorarium_engine::protocol::profile::LabPicture;
@@ -57,12 +57,12 @@ fn has_resource(view: &View) -> bool {
 }
 
 /// The servers' own copies, if a lesson asks for them.
-fn replicas(scene: &Scene) -> &[Replica] {
-    if scene.extras.values == Some(true) { &view(scene).replicas } else { &[] }
+fn replicas(scene: &ShownScene) -> &[Replica] {
+    if scene.values == Some(true) { &view(scene).replicas } else { &[] }
 }
 
 /// It has room for two paths or for two writes, so that the cluster does not move as they appear.
-fn least_height(scene: &Scene) -> i32 {
+fn least_height(scene: &ShownScene) -> i32 {
     let view = view(scene);
     let clients = CLIENT * count(view.columns.len().max(1));
     let replicas = PATH * count(replicas(scene).len().div_ceil(REPLICAS));
@@ -71,7 +71,7 @@ fn least_height(scene: &Scene) -> i32 {
 }
 
 /// What a client is doing, for the words next to it in the picture.
-fn status_of(scene: &Scene, client: usize) -> String {
+fn status_of(scene: &ShownScene, client: usize) -> String {
     let node = &scene.nodes[client];
     let column =
         view(scene).column(client).filter(|it| node.up && !node.paused && !it.is_connected);
@@ -81,7 +81,7 @@ fn status_of(scene: &Scene, client: usize) -> String {
     }
 }
 
-fn lines(scene: &Scene) -> Lines<Line<'_>> {
+fn lines(scene: &ShownScene) -> Lines<Line<'_>> {
     let view = view(scene);
     let mut lines = Lines::new();
     lines.add(9, TITLE, Line::Tree);
@@ -115,7 +115,7 @@ fn lines(scene: &Scene) -> Lines<Line<'_>> {
     lines
 }
 
-fn draw(scene: &Scene, _: Option<Target>, area: Bounds, pen: &mut Pen) {
+fn draw(scene: &ShownScene, _: Option<Target>, area: Bounds, pen: &mut Pen) {
     let view = view(scene);
     let placed = lines(scene).fit(area);
     let paths = placed.iter().filter(|(line, _)| matches!(line, Line::Path(_))).count();
@@ -159,7 +159,7 @@ fn draw(scene: &Scene, _: Option<Target>, area: Bounds, pen: &mut Pen) {
 
 /// Draws each server's own copy of the most recently changed node, which is what a local read would
 /// return, and marks the stale ones.
-fn draw_replicas(scene: &Scene, replicas: &[Replica], area: Bounds, pen: &mut Pen) {
+fn draw_replicas(scene: &ShownScene, replicas: &[Replica], area: Bounds, pen: &mut Pen) {
     let pitch = (area.width() / count(REPLICAS)).min(1_100);
     for (place, replica) in replicas.iter().enumerate() {
         let left = area.left + pitch * count(place);
@@ -182,7 +182,7 @@ fn draw_replicas(scene: &Scene, replicas: &[Replica], area: Bounds, pen: &mut Pe
 /// Draws a client's last write. A write by an earlier holder that follows one by a later holder is
 /// marked, even if it was rejected.
 fn draw_write(
-    scene: &Scene,
+    scene: &ShownScene,
     column: &Column,
     write: (Token, bool, bool),
     area: Bounds,

@@ -5,7 +5,7 @@ use crate::picture::parts::font::Font;
 use crate::picture::parts::layout::Bounds;
 use crate::picture::parts::pen::Pen;
 use crate::picture::parts::target::Target;
-use crate::scene::Scene;
+use crate::picture::shown::ShownScene;
 use crate::services::recipe::view::Node;
 use quorarium_engine::translation::tr;
 
@@ -15,7 +15,7 @@ const EYE: &str = "M0 0q5-6 10 0q-5 6-10 0M5 0h.1";
 const WATCHERS: usize = 4;
 
 /// Draws a client's own node with its token.
-pub(super) fn own_node(scene: &Scene, node: &Node, area: Bounds, pen: &mut Pen) {
+pub(super) fn own_node(scene: &ShownScene, node: &Node, area: Bounds, pen: &mut Pen) {
     let x = area.across(50);
     let y = area.row(0, 1);
     let room = area.width() - 40;
@@ -31,7 +31,7 @@ pub(super) fn own_node(scene: &Scene, node: &Node, area: Bounds, pen: &mut Pen) 
     pen.group(&class(scene, node), parts, None, "");
 }
 
-fn class(scene: &Scene, node: &Node) -> String {
+fn class(scene: &ShownScene, node: &Node) -> String {
     match node.epoch {
         0 => "cell gone t0".to_string(),
         epoch => format!("cell ok {}", scene.hue(epoch.into())),
@@ -39,7 +39,7 @@ fn class(scene: &Scene, node: &Node) -> String {
 }
 
 /// Draws one path from the root to a leaf, or only its end if it is too long.
-pub(super) fn path(scene: &Scene, nodes: &[Node], area: Bounds, pen: &mut Pen) {
+pub(super) fn path(scene: &ShownScene, nodes: &[Node], area: Bounds, pen: &mut Pen) {
     let Bounds { left: mut x, top: y, right, .. } = area;
     let mut shown = nodes;
     let flag_room = |node: &Node| flag_width(&watchers(scene, node, WATCHERS));
@@ -73,7 +73,7 @@ pub(super) fn path(scene: &Scene, nodes: &[Node], area: Bounds, pen: &mut Pen) {
 }
 
 /// The names of the clients that watch a node, or their number if there are more than `most`.
-fn watchers(scene: &Scene, node: &Node, most: usize) -> String {
+fn watchers(scene: &ShownScene, node: &Node, most: usize) -> String {
     match names(scene, node.watchers) {
         all if all.len() > most => format!("×{}", all.len()),
         all => all.join(" "),
@@ -85,7 +85,13 @@ fn flag_width(watchers: &str) -> i32 {
 }
 
 /// Draws a flag for the clients that watch a node. Clicking it explains why the first client is watching.
-pub(super) fn flag(scene: &Scene, node: &Node, (x, y): (i32, i32), most: usize, pen: &mut Pen) {
+pub(super) fn flag(
+    scene: &ShownScene,
+    node: &Node,
+    (x, y): (i32, i32),
+    most: usize,
+    pen: &mut Pen,
+) {
     let Some(first) = node.watchers.iter().next().map(|it| it.index()) else { return };
     let (watchers, mut parts) = (watchers(scene, node, most), Pen::default());
     parts.rect("c", (x, y), (flag_width(&watchers), 170), 20);

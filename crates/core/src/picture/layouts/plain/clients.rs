@@ -4,10 +4,10 @@ use super::plan::{Arrangement, ClientPlace, Plan};
 use super::words::Type;
 use crate::picture::parts::layout::{Bounds, count, tenths};
 use crate::picture::parts::target::Target;
+use crate::picture::shown::contents::Caller;
 use crate::picture::{Anchor, Form, Length, Point, Shape};
 use crate::scenario::picture_parts::PicturePart;
 use crate::scene::MessageEnd;
-use crate::scene::plain_contents::Caller;
 use quorarium_engine::translation::tr;
 
 pub(super) fn is_person(plan: &Plan, caller: &Caller) -> bool {

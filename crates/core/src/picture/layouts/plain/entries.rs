@@ -1,9 +1,10 @@
 //! Chooses the entries that a plain picture shows of each log, and the room that they need.
 
 use super::words::{Boxed, Type, is_numbered, named};
+use crate::picture::shown::ShownScene;
 use crate::scenario::picture_parts::PicturePart;
 use crate::scene::consequences::Mark;
-use crate::scene::{ClientScene, NodeScene, Scene};
+use crate::scene::{ClientScene, NodeScene};
 use quorarium_engine::protocol::command::{CommandKind, written};
 use quorarium_engine::protocol::inspect::LogCell;
 use quorarium_engine::protocol::profile::LabPicture;
@@ -30,8 +31,8 @@ pub(super) struct Needs {
 }
 
 impl Needs {
-    pub fn of(scene: &Scene, font: Type) -> Needs {
-        let reserved = &scene.extras.settings.reserved;
+    pub fn of(scene: &ShownScene, font: Type) -> Needs {
+        let reserved = &scene.spec.reserved;
         let command = named(scene, &reserved.longest_command);
         let value_width = font.box_width(&command);
         if !scene.reserves(PicturePart::Logs) {
@@ -40,7 +41,7 @@ impl Needs {
 
         // The numbers of later entries are not known yet, so these stand in for them.
         let number = match () {
-            () if !is_numbered(scene, Scene::reserves) => String::new(),
+            () if !is_numbered(scene, ShownScene::reserves) => String::new(),
             () if scene.extras.has_zxids => "0.0 ".to_string(),
             () => format!("{}{} ", scene.vocabulary.letter, scene.vocabulary.sample),
         };
@@ -64,17 +65,17 @@ impl Needs {
     }
 }
 
-pub(super) fn is_log(scene: &Scene) -> bool {
+pub(super) fn is_log(scene: &ShownScene) -> bool {
     scene.has_log && scene.picture != LabPicture::Ballots
 }
 
 /// True if the logs have no-ops and configuration entries. Under indexes, leaving them out would make gaps.
-pub(super) fn shows_noops(scene: &Scene) -> bool {
+pub(super) fn shows_noops(scene: &ShownScene) -> bool {
     scene.shows(PicturePart::Indexes) || scene.shows(PicturePart::NoOps)
 }
 
 /// The index of the entry that the picture is about.
-fn subject(scene: &Scene) -> Option<u64> {
+fn subject(scene: &ShownScene) -> Option<u64> {
     if scene.shows(PicturePart::Count) && is_log(scene) {
         scene.count.as_ref()?.entry
     } else {
@@ -84,7 +85,7 @@ fn subject(scene: &Scene) -> Option<u64> {
 
 /// The first committed entry that a node has not applied, if it has just served a stale read. Its log would
 /// otherwise look like the leader's.
-pub(super) fn unapplied<'s>(scene: &Scene, node: &'s NodeScene) -> Option<&'s LogCell> {
+pub(super) fn unapplied<'s>(scene: &ShownScene, node: &'s NodeScene) -> Option<&'s LogCell> {
     let is_marked = |client: &&ClientScene| {
         let mut marks = scene.consequences.marks.iter();
         marks.any(|mark| matches!(mark, Mark::Tag { name, .. } if *name == client.name))
@@ -100,7 +101,7 @@ pub(super) fn unapplied<'s>(scene: &Scene, node: &'s NodeScene) -> Option<&'s Lo
 
 /// The entries of one node that the picture may show.
 pub(super) struct Log<'s> {
-    scene: &'s Scene,
+    scene: &'s ShownScene,
     node: &'s NodeScene,
     cells: Vec<&'s LogCell>,
     /// The number of earlier entries that a snapshot has replaced, or that the scene leaves out.
@@ -113,7 +114,7 @@ pub(super) struct Log<'s> {
 }
 
 impl<'s> Log<'s> {
-    pub fn of(scene: &'s Scene, node: &'s NodeScene) -> Log<'s> {
+    pub fn of(scene: &'s ShownScene, node: &'s NodeScene) -> Log<'s> {
         let view = node.latest_view();
         let all = view.map_or(&[][..], |view| &view.log);
         let subject = subject(scene);
@@ -134,7 +135,7 @@ impl<'s> Log<'s> {
                     as usize
             }),
         };
-        let named = scene.extras.settings.named_indexes.iter().min().copied();
+        let named = scene.spec.named_indexes.iter().min().copied();
         let in_view = subject.or(named.filter(|_| scene.shows(PicturePart::Indexes)));
         let end = cells.iter().position(|cell| Some(cell.index) == in_view);
         let end = end.map_or(cells.len(), |position| position + 1);
@@ -213,9 +214,9 @@ pub(super) fn fold(count: usize, is_worded: bool) -> Option<Boxed> {
 }
 
 /// The value that a node without a log wants, is proposing or has learned.
-pub(super) fn value(scene: &Scene, node: &NodeScene) -> Option<Boxed> {
+pub(super) fn value(scene: &ShownScene, node: &NodeScene) -> Option<Boxed> {
     let view = node.view.as_ref()?;
-    let mut wishes = scene.extras.contents.wishes.iter();
+    let mut wishes = scene.contents.wishes.iter();
     if let Some((_, value)) = wishes.find(|(proposer, _)| *proposer == node.name) {
         return Some(Boxed::plain(scene, value));
     }

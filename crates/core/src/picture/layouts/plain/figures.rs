@@ -11,9 +11,10 @@ use crate::picture::parts::layout::{Bounds, Layout, tenths};
 use crate::picture::parts::node::{self, Attention};
 use crate::picture::parts::sign::{self, Sign};
 use crate::picture::parts::viewpoint::StageParams;
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Form, Point, Shape};
 use crate::scenario::picture_parts::PicturePart;
-use crate::scene::{NodeScene, Scene};
+use crate::scene::NodeScene;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::epoch::Epoch;
 use quorarium_engine::protocol::inspect::Glyph;
@@ -85,7 +86,7 @@ pub(super) fn badge_room(plan: &Plan) -> i32 {
 }
 
 /// A term, ballot or epoch as people write it, unless it is 0.
-pub(super) fn number(scene: &Scene, epoch: Epoch) -> Option<String> {
+pub(super) fn number(scene: &ShownScene, epoch: Epoch) -> Option<String> {
     let owner = epoch.proposer.and_then(|place| scene.nodes.get(usize::from(place)));
     (epoch.number > 0)
         .then(|| scene.vocabulary.number(epoch.number, owner.map_or("", |it| &it.name)))
@@ -183,7 +184,7 @@ pub(super) fn emblem(plan: &Plan, index: usize, at: Point) -> Shape {
 }
 
 /// The classes of a node's shape and color.
-pub(super) fn look(scene: &Scene, node: &NodeScene) -> String {
+pub(super) fn look(scene: &ShownScene, node: &NodeScene) -> String {
     match node.view.as_ref().filter(|_| node.up) {
         Some(view) => format!("{} {}", node::kind_of(view.glyph), hue(scene, view.epoch)),
         None => "down t0".to_string(),

@@ -169,8 +169,7 @@ fn key(plan: &Plan) -> Vec<Shape> {
     let labels_values = scene.picture == LabPicture::Ballots
         && !scene.shows(PicturePart::LatestCard)
         && scene.messages.iter().any(|message| !message.card.cells.is_empty());
-    let has_card =
-        scene.shows(PicturePart::Card) && (scene.extras.message.is_some() || labels_values);
+    let has_card = scene.shows(PicturePart::Card) && (scene.message.is_some() || labels_values);
     if has_card
         || !scene.shows(PicturePart::Key)
         || !scene.shows(PicturePart::Logs)

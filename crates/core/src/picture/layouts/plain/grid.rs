@@ -8,10 +8,11 @@ use super::plan::Plan;
 use super::words::{Boxed, is_numbered};
 use crate::picture::parts::layout::{Bounds, count};
 use crate::picture::parts::tally;
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Point, Shape};
 use crate::scenario::picture_parts::PicturePart;
+use crate::scene::NodeScene;
 use crate::scene::decided::cell_at;
-use crate::scene::{NodeScene, Scene};
 use quorarium_engine::protocol::inspect::LogCell;
 
 /// The space between two entries.
@@ -59,7 +60,9 @@ fn boxed(plan: &Plan, cell: &LogCell) -> Boxed {
 /// The lines of a compact entry.
 fn lines<'t>(plan: &Plan, text: &'t str) -> Vec<&'t str> {
     match text.split_once(' ') {
-        Some((number, command)) if is_numbered(plan.scene, Scene::shows) => vec![number, command],
+        Some((number, command)) if is_numbered(plan.scene, ShownScene::shows) => {
+            vec![number, command]
+        }
         _ => vec![text],
     }
 }
@@ -92,8 +95,7 @@ impl Grid {
         }
 
         let longest = scene.members().map(last_of).fold(1, u64::max);
-        let mut needed =
-            Vec::from_iter(scene.extras.index.map(|subject| subject.clamp(1, longest)));
+        let mut needed = Vec::from_iter(scene.index.map(|subject| subject.clamp(1, longest)));
         for index in &plan.settings.named_indexes {
             if (1..=longest + UNUSED_MAX).contains(index) && !needed.contains(index) {
                 needed.push(*index);
@@ -219,7 +221,7 @@ impl Grid {
         };
         for (index, offset) in self.places() {
             let left = logs.left + offset;
-            if plan.scene.extras.index == Some(index) {
+            if plan.scene.index == Some(index) {
                 let top = plan.heading() - plan.font.size / 2;
                 parts.push(tally::highlight(
                     String::new(),

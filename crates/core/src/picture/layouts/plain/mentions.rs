@@ -1,8 +1,8 @@
 //! Finds the nodes that a headline names, so that each name can look like its node.
 
 use super::figures::look;
-use crate::scene::Scene;
-use crate::scene::plain_contents::NodeMark;
+use crate::picture::shown::ShownScene;
+use crate::picture::shown::contents::NodeMark;
 use quorarium_engine::protocol::inspect::Glyph;
 use std::ops::Range;
 
@@ -24,12 +24,9 @@ pub struct Mention<'m> {
 }
 
 /// How each member of a scene looks.
-pub(super) fn marks(scene: &Scene) -> Vec<NodeMark> {
-    let members = scene
-        .nodes
-        .iter()
-        .zip(&scene.extras.contents.names)
-        .filter(|(node, _)| node.program.is_none());
+pub(super) fn marks(scene: &ShownScene) -> Vec<NodeMark> {
+    let members =
+        scene.nodes.iter().zip(&scene.contents.names).filter(|(node, _)| node.program.is_none());
     let marks = members.map(|(node, name)| {
         let shape = match node.view.as_ref().map(|view| view.glyph) {
             Some(Glyph::Square) => " square",

@@ -32,7 +32,7 @@ impl<'a> Messages<'a> {
     /// Tokens are paced like a lab's unless the picture shows latency, which the messages of a manual network do not have.
     pub fn new(plan: &Plan<'a>, clock: Micros, flights: Flights<'a>) -> Messages<'a> {
         let scene = plan.scene;
-        let selected = flights.selected.or(scene.extras.message);
+        let selected = flights.selected.or(scene.message);
         let mut moving = Vec::new();
         if !scene.shows(PicturePart::Latency) || scene.network_manual {
             let trips = flights.trips.iter().filter(|it| it.is_drawn() || it.is_docked);
@@ -61,7 +61,7 @@ impl<'a> Messages<'a> {
         let deciding = scene.moment.as_ref().and_then(|it| it.deciding.as_ref());
         if let Some(message) = deciding
             && !scene.shows(PicturePart::Latency)
-            && Some(message.number) == scene.extras.message
+            && Some(message.number) == scene.message
             && moving.iter().all(|it| it.0.number != message.number)
         {
             moving.push((message, 1_000));

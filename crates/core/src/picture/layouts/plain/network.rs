@@ -6,15 +6,16 @@ use super::words::hue;
 use crate::picture::parts::layout::{Bounds, along};
 use crate::picture::parts::partition::distance;
 use crate::picture::parts::{links, node};
+use crate::picture::shown::ShownScene;
 use crate::picture::{Form, Point, Shape};
 use crate::scenario::picture_parts::PicturePart;
-use crate::scene::{MessageEnd, Scene};
+use crate::scene::MessageEnd;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::inspect::Glyph;
 use quorarium_engine::protocol::profile::LabPicture;
 
 /// True for a leader, a candidate, a proposer or a coordinator.
-fn is_hub(scene: &Scene, index: usize) -> bool {
+fn is_hub(scene: &ShownScene, index: usize) -> bool {
     let node = &scene.nodes[index];
     let view = node.view.as_deref();
     view.is_some_and(|view| view.leads || view.glyph == Glyph::Diamond || view.proposal.is_some())
@@ -22,7 +23,7 @@ fn is_hub(scene: &Scene, index: usize) -> bool {
 }
 
 /// True if a hub sends to a node, which it does only if its own configuration has that node.
-fn serves(scene: &Scene, hub: usize, node: usize) -> bool {
+fn serves(scene: &ShownScene, hub: usize, node: usize) -> bool {
     let id = NodeId(node as u8);
     let own = scene.nodes[hub].view.as_ref().and_then(|view| view.members.as_ref());
     let is_member = own.is_none_or(|own| {

@@ -10,11 +10,12 @@ use super::{columns, entries, footer, ring, rows, variables};
 use crate::picture::parts::free_space::{FreeSpace, around};
 use crate::picture::parts::layout::{Beside, Bounds, Layout, count, outer_radius, tenths};
 use crate::picture::parts::node;
+use crate::picture::shown::ShownScene;
+use crate::picture::shown::contents::{Caller, PlainContents};
+use crate::picture::spec::PictureSpec;
 use crate::picture::{Frame, Point};
 use crate::scenario::picture_parts::PicturePart;
-use crate::scene::plain_contents::{Caller, PlainContents};
-use crate::scene::plain_settings::PlainSettings;
-use crate::scene::{MessageEnd, NodeScene, Scene};
+use crate::scene::{MessageEnd, NodeScene};
 
 /// The width in pixels below which a picture is laid out for a phone.
 pub(super) const NARROW: u32 = 480;
@@ -66,8 +67,8 @@ pub(super) struct GroupPlace {
 }
 
 pub(super) struct Plan<'a> {
-    pub scene: &'a Scene,
-    pub settings: &'a PlainSettings,
+    pub scene: &'a ShownScene,
+    pub settings: &'a PictureSpec,
     pub contents: &'a PlainContents,
     pub frame: Frame,
     pub font: Type,
@@ -119,9 +120,9 @@ pub(super) struct Plan<'a> {
 }
 
 impl<'a> Plan<'a> {
-    pub fn new(scene: &'a Scene, frame: Frame) -> Plan<'a> {
+    pub fn new(scene: &'a ShownScene, frame: Frame) -> Plan<'a> {
         let roomy = match subjects::of(scene) {
-            Some(_) if scene.extras.is_on_slide => ROOMY_ON_SLIDE,
+            Some(_) if scene.spec.is_on_slide => ROOMY_ON_SLIDE,
             Some(_) => ROOMY_WITH_SUBJECT,
             None => ROOMY,
         };
@@ -131,7 +132,7 @@ impl<'a> Plan<'a> {
             .unwrap_or_else(|| Plan::arranged(scene, frame, Type::SMALL))
     }
 
-    fn arranged(scene: &'a Scene, frame: Frame, font: Type) -> Plan<'a> {
+    fn arranged(scene: &'a ShownScene, frame: Frame, font: Type) -> Plan<'a> {
         let mut plan = Plan::empty(scene, frame, font);
         match plan.subject {
             Some(subject) => (subject.arrange)(&mut plan),
@@ -150,7 +151,7 @@ impl<'a> Plan<'a> {
         });
         plan.logs.retain(|(node, _)| *node < scene.nodes.len());
         let is_shown = |caller: &Caller| {
-            let is_featured = scene.extras.settings.featured_clients.contains(&caller.name);
+            let is_featured = scene.spec.featured_clients.contains(&caller.name);
             scene.shows(PicturePart::Clients)
                 && (scene.shows(PicturePart::IdleClients) || is_featured || !caller.is_idle())
         };
@@ -201,8 +202,8 @@ impl<'a> Plan<'a> {
         self.footer = Bounds { top: bottom, bottom: top + self.height, ..self.footer };
     }
 
-    fn empty(scene: &'a Scene, frame: Frame, font: Type) -> Plan<'a> {
-        let (settings, contents) = (&scene.extras.settings, &scene.extras.contents);
+    fn empty(scene: &'a ShownScene, frame: Frame, font: Type) -> Plan<'a> {
+        let (settings, contents) = (&scene.spec, &scene.contents);
         let mut members =
             Vec::from_iter(contents.groups.iter().flat_map(|(_, nodes)| nodes).copied());
         let has_seat = |node: &NodeScene| {

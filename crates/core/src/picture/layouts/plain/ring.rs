@@ -60,7 +60,7 @@ pub(super) fn arrange(plan: &mut Plan) -> Result<(), Obstacle> {
 fn table_width(plan: &Plan) -> i32 {
     let usual = (tenths(plan.frame.width) * 2 / 5).max(TABLE_LEAST);
     let has_columns = table::has_variables(plan) || plan.scene.shows(PicturePart::Promises);
-    let is_tall_slide = plan.scene.extras.is_on_slide && 2 * plan.frame.height > plan.frame.width;
+    let is_tall_slide = plan.scene.spec.is_on_slide && 2 * plan.frame.height > plan.frame.width;
     match plan.scene.picture {
         _ if !table::is_needed(plan) => 0,
         LabPicture::Ballots if !has_columns => {

@@ -100,7 +100,7 @@ pub(super) fn role(plan: &Plan, index: usize) -> (&'static str, bool) {
 
 /// What an argument calls a node.
 fn label<'a>(plan: &'a Plan, index: usize) -> Option<&'a String> {
-    let mut labels = plan.scene.extras.settings.labels.iter();
+    let mut labels = plan.scene.spec.labels.iter();
     labels.find(|(node, _)| *node == index).map(|(_, label)| label)
 }
 
@@ -128,9 +128,8 @@ fn remark(plan: &Plan, index: usize) -> Option<String> {
         return Some(tr!("{key} locked", key = participant.key));
     }
 
-    let is_about_subject = |signed: &&Signatures| {
-        signed.primary.is_some() && Some(signed.number) == plan.scene.extras.index
-    };
+    let is_about_subject =
+        |signed: &&Signatures| signed.primary.is_some() && Some(signed.number) == plan.scene.index;
     let prepares = view.certificates.as_ref()?.iter().find(is_about_subject)?;
     if cell_at(&view.log, prepares.number)?.committed {
         return None;

@@ -22,8 +22,9 @@ use super::plan::Plan;
 use super::route::Route;
 use crate::picture::Shape;
 use crate::picture::parts::layout::{Bounds, tenths};
+use crate::picture::shown::ShownScene;
 use crate::scenario::picture_parts::PicturePart;
-use crate::scene::{MessageEnd, MessageScene, Scene};
+use crate::scene::{MessageEnd, MessageScene};
 use crate::services::copies::Copies;
 use crate::services::etcd;
 use crate::session::Session;
@@ -44,7 +45,7 @@ const MARGIN: i32 = 50;
 /// The functions that draw one part.
 pub(super) struct SubjectPainter {
     part: PicturePart,
-    prepare: fn(&mut Scene, &Session),
+    prepare: fn(&mut ShownScene, &Session),
     pub arrange: fn(&mut Plan),
     /// The route of a link between two ends in bands, or of this message.
     pub route: fn(&Plan, [&MessageEnd; 2], Option<&MessageScene>) -> Option<Route>,
@@ -79,27 +80,25 @@ pub fn provide() {
 }
 
 /// The subject that a scene's picture has, if its code has arrived.
-pub(super) fn of(scene: &Scene) -> Option<&'static SubjectPainter> {
+pub(super) fn of(scene: &ShownScene) -> Option<&'static SubjectPainter> {
     CODE.get()?.iter().copied().find(|subject| scene.shows(subject.part))
 }
 
 /// Adds the contents of a plain picture, with or without a subject.
-pub(super) fn prepare(scene: &mut Scene, session: &Session) {
+pub(super) fn prepare(scene: &mut ShownScene, session: &Session) {
     // A viewer's address can ask for a subject that the cluster cannot have.
     match of(scene).filter(|subject| session.subject_parts().contains(&subject.part)) {
         Some(subject) => (subject.prepare)(scene, session),
         None => {
-            PicturePart::SUBJECTS
-                .iter()
-                .for_each(|part| scene.extras.settings.parts.set(*part, false));
+            PicturePart::SUBJECTS.iter().for_each(|part| scene.spec.parts.set(*part, false));
             session.add_plain_contents(scene);
         }
     }
 }
 
 /// Turns off the parts whose place a subject takes, and adds the contents, with all the clients that the story has.
-fn replace_logs(scene: &mut Scene, session: &Session) {
-    let settings = &mut scene.extras.settings;
+fn replace_logs(scene: &mut ShownScene, session: &Session) {
+    let settings = &mut scene.spec;
     for part in [
         PicturePart::Logs,
         PicturePart::Indexes,
@@ -127,18 +126,18 @@ fn replace_logs(scene: &mut Scene, session: &Session) {
 }
 
 /// Lets the line of a program end at this node.
-fn connect(scene: &mut Scene, program: usize, server: Option<usize>) {
-    let mut callers = scene.extras.contents.clients.iter_mut();
+fn connect(scene: &mut ShownScene, program: usize, server: Option<usize>) {
+    let mut callers = scene.contents.clients.iter_mut();
     if let Some(caller) = callers.find(|caller| caller.end == MessageEnd::Node(program)) {
         caller.node = server;
     }
 }
 
-fn etcd_view(scene: &Scene) -> Option<&etcd::view::View> {
+fn etcd_view(scene: &ShownScene) -> Option<&etcd::view::View> {
     scene.service.as_ref()?.open()
 }
 
-fn copies(scene: &Scene) -> Option<&Copies> {
+fn copies(scene: &ShownScene) -> Option<&Copies> {
     match scene.recipes() {
         Some(view) => Some(&view.copies),
         None => Some(&etcd_view(scene)?.copies),
@@ -146,7 +145,7 @@ fn copies(scene: &Scene) -> Option<&Copies> {
 }
 
 /// True for a message that tells a client that its watch has fired.
-fn is_event(scene: &Scene, message: &MessageScene) -> bool {
+fn is_event(scene: &ShownScene, message: &MessageScene) -> bool {
     copies(scene).is_some_and(|copies| copies.event_kind == message.kind)
 }
 

@@ -1,13 +1,14 @@
-//! Draws the variables that the settings name, each as a column next to the logs.
+//! Draws the variables that the spec names, each as a column next to the logs.
 
 use super::figures;
 use super::plan::{GAP, Plan};
 use super::words::{Type, named};
 use crate::picture::parts::gauges;
 use crate::picture::parts::layout::Bounds;
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Point, Shape};
 use crate::scenario::picture_parts::PicturePart;
-use crate::scene::{NodeScene, Scene};
+use crate::scene::NodeScene;
 use quorarium_engine::protocol::command::written;
 use quorarium_engine::protocol::profile::LabPicture;
 use quorarium_engine::protocol::value::Value;
@@ -49,7 +50,7 @@ impl<'w> Source<'w> {
         }
     }
 
-    fn text(&self, scene: &Scene, node: &NodeScene) -> Option<String> {
+    fn text(&self, scene: &ShownScene, node: &NodeScene) -> Option<String> {
         let text = |value: &Value| (*value != Value::None).then(|| written(&value.to_string()));
         match *self {
             Source::State(wanted) => {
@@ -89,7 +90,7 @@ pub(super) struct Column {
 }
 
 /// True if the acceptors' promises have a column, which comes first and replaces their badges.
-pub(super) fn has_promises(scene: &Scene) -> bool {
+pub(super) fn has_promises(scene: &ShownScene) -> bool {
     scene.picture == LabPicture::Ballots
         && scene.shows(PicturePart::Terms)
         && scene.shows(PicturePart::Logs)
@@ -100,14 +101,14 @@ pub(super) fn width(columns: &[Column]) -> i32 {
     columns.iter().map(|column| column.width).sum()
 }
 
-pub(super) fn columns(scene: &Scene, font: Type, is_narrow: bool) -> Vec<Column> {
-    columns_of(&scene.extras.settings.variables, scene, font, is_narrow)
+pub(super) fn columns(scene: &ShownScene, font: Type, is_narrow: bool) -> Vec<Column> {
+    columns_of(&scene.spec.variables, scene, font, is_narrow)
 }
 
 /// The columns for these variables, in the author's words.
 pub(super) fn columns_of(
     variables: &[String],
-    scene: &Scene,
+    scene: &ShownScene,
     font: Type,
     is_narrow: bool,
 ) -> Vec<Column> {

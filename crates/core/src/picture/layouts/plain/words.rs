@@ -2,9 +2,10 @@
 
 use crate::picture::parts::font::Font;
 use crate::picture::parts::layout::{Bounds, count};
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Form, Point, Shape};
 use crate::scenario::picture_parts::PicturePart;
-use crate::scene::{NodeScene, Scene};
+use crate::scene::NodeScene;
 use crate::text::direction::directed;
 use quorarium_engine::protocol::command::{CommandKind, written};
 use quorarium_engine::protocol::epoch::Epoch;
@@ -203,14 +204,14 @@ pub(in crate::picture) struct Boxed {
 }
 
 impl Boxed {
-    pub fn plain(scene: &Scene, text: &str) -> Boxed {
+    pub fn plain(scene: &ShownScene, text: &str) -> Boxed {
         let class = format!("cell plain {}", hue(scene, Epoch::default()));
         Boxed { class, text: named(scene, text) }
     }
 
     /// Highlights this entry of a node's log, if the text points at it.
-    pub fn cite(&mut self, scene: &Scene, node: &NodeScene, index: u64) {
-        let is_cited = scene.extras.settings.cited_entries.iter().any(|entry| {
+    pub fn cite(&mut self, scene: &ShownScene, node: &NodeScene, index: u64) {
+        let is_cited = scene.spec.cited_entries.iter().any(|entry| {
             let owner = scene.nodes.get(entry.node);
             entry.index == index && owner.is_some_and(|owner| owner.name == node.name)
         });
@@ -218,7 +219,7 @@ impl Boxed {
     }
 
     /// An entry, which looks the same in a log and on a card.
-    pub fn entry(scene: &Scene, cell: &LogCell) -> Boxed {
+    pub fn entry(scene: &ShownScene, cell: &LogCell) -> Boxed {
         let color = hue(scene, cell.epoch);
         let class = match scene.ballots.iter().find(|it| it.number == cell.number) {
             Some(ballot) => format!("cell {} {color}", scene.ballot_look(ballot)),
@@ -230,7 +231,7 @@ impl Boxed {
         };
         let command = name_of(scene, cell);
 
-        if !is_numbered(scene, Scene::shows) || cell.number.is_empty() {
+        if !is_numbered(scene, ShownScene::shows) || cell.number.is_empty() {
             return Boxed { class, text: command };
         }
 
@@ -245,7 +246,7 @@ impl Boxed {
 
 /// True if entries begin with their numbers. A zxid or a proposal number is the entry's own, whereas a term is usually left
 /// to the color.
-pub(super) fn is_numbered(scene: &Scene, has: fn(&Scene, PicturePart) -> bool) -> bool {
+pub(super) fn is_numbered(scene: &ShownScene, has: fn(&ShownScene, PicturePart) -> bool) -> bool {
     let is_own = scene.extras.has_zxids || scene.picture == LabPicture::Ballots;
     (has(scene, PicturePart::Terms) && is_own)
         || (has(scene, PicturePart::Indexes) && has(scene, PicturePart::EntryTerms))
@@ -253,14 +254,14 @@ pub(super) fn is_numbered(scene: &Scene, has: fn(&Scene, PicturePart) -> bool) -
 
 /// The class of a term's color. Everything has one color in a picture that never shows terms. Gray stands for "no term yet",
 /// which means nothing to a reader before terms are numbered.
-pub(super) fn hue(scene: &Scene, epoch: Epoch) -> String {
+pub(super) fn hue(scene: &ShownScene, epoch: Epoch) -> String {
     let has_color = scene.shows(PicturePart::TermColors)
         && (epoch.number > 0 || scene.reserves(PicturePart::Terms));
     if has_color { scene.hue(epoch) } else { "t1".to_string() }
 }
 
 /// An entry's command. A configuration's own label lists the voters by their short names, and leaves out the learners.
-pub(super) fn name_of(scene: &Scene, cell: &LogCell) -> String {
+pub(super) fn name_of(scene: &ShownScene, cell: &LogCell) -> String {
     match cell.kind == CommandKind::Configuration && !scene.shows(PicturePart::NoOps) {
         true => tr!("config").to_string(),
         false => named(scene, &written(cell.name())),
@@ -268,13 +269,13 @@ pub(super) fn name_of(scene: &Scene, cell: &LogCell) -> String {
 }
 
 /// A value, with the author's display names.
-pub(super) fn named(scene: &Scene, text: &str) -> String {
-    renamed(text, &scene.extras.settings.words)
+pub(super) fn named(scene: &ShownScene, text: &str) -> String {
+    renamed(text, &scene.spec.words)
 }
 
 /// The same for a phrase, whose nodes and clients have their display names already.
-pub(super) fn reworded(scene: &Scene, text: &str) -> String {
-    renamed(text, &scene.extras.contents.words)
+pub(super) fn reworded(scene: &ShownScene, text: &str) -> String {
+    renamed(text, &scene.contents.words)
 }
 
 /// The text, with the author's display names in place of whole words. A display name that is there already stays as it is,

@@ -5,15 +5,17 @@ mod synchronization;
 mod table;
 
 use super::*;
-use crate::picture::marks::emphasis::Emphasis;
 use crate::picture::parts::figures;
 use crate::picture::parts::selection::{self, Mark};
 use crate::picture::parts::target::Target;
 use crate::picture::parts::viewpoint::{Seen, StageParams};
+use crate::picture::test_support::spec;
 use crate::picture::{Form, Shape};
+use crate::scene::Scene;
 use crate::session::Session;
 use crate::session::opening::open::open_within;
 use quorarium_engine::protocol::time::Micros;
+use std::rc::Rc;
 
 const LAB: Frame = Frame { width: 1_366, height: 536 };
 const EMBED: Frame = Frame { width: 688, height: 312 };
@@ -45,12 +47,15 @@ fn session(lines: &str) -> Session {
 struct Drawn(Vec<Shape>);
 
 impl Drawn {
-    fn of(scene: &Scene, frame: Frame) -> Drawn {
+    fn of(scene: &ShownScene, frame: Frame) -> Drawn {
         Drawn::with(scene, frame, None, scene.now)
     }
 
-    fn with(scene: &Scene, frame: Frame, selected: Option<Target>, clock: Micros) -> Drawn {
-        let scene = Scene { messages: Vec::new(), ..scene.clone() };
+    fn with(scene: &ShownScene, frame: Frame, selected: Option<Target>, clock: Micros) -> Drawn {
+        let scene = ShownScene {
+            facts: Rc::new(Scene { messages: Vec::new(), ..Scene::clone(scene) }),
+            ..scene.clone()
+        };
         let look = StageParams { frame, clock, selected: None, beside: Beside::All };
         Drawn::flat(RING.picture(&scene, Seen { selected, before: None }, look))
     }
@@ -93,7 +98,7 @@ impl Drawn {
 }
 
 /// The picture beside the nodes, which knows about the messages in flight.
-fn beside(scene: &Scene) -> Drawn {
+fn beside(scene: &ShownScene) -> Drawn {
     Drawn::flat(rows::shapes(scene, &layout(scene, LAB, Beside::All), Seen::default()))
 }
 
@@ -107,7 +112,7 @@ fn no_crash_or_restart_changes_a_solid_cell() {
         let mut solid: Vec<String> = Vec::new();
         for step in 0..=session.last_step() {
             session.seek(step);
-            let drawn = beside(&session.scene());
+            let drawn = beside(&session.shown_scene());
             for key in &solid {
                 assert!(drawn.get(key).unwrap().has_class("ok"), "{protocol}, step {step}: {key}");
             }
@@ -121,10 +126,10 @@ fn no_crash_or_restart_changes_a_solid_cell() {
 #[test]
 fn a_commit_fills_every_copy_but_underlines_only_the_leaders() {
     let written = "cluster raft 3; set no-op off; timeout A; run 20ms; request x=1";
-    let before = beside(&session(written).scene());
+    let before = beside(&session(written).shown_scene());
     // The key has one such line as its sample.
     assert!(before.get("cell-0-1").unwrap().has_class("hol") && before.count("known") == 1);
-    let after = beside(&session(&format!("{written}; run until A.commitIndex = 1")).scene());
+    let after = beside(&session(&format!("{written}; run until A.commitIndex = 1")).shown_scene());
     assert!(["cell-0-1", "cell-1-1"].iter().all(|key| after.get(key).unwrap().has_class("ok")));
     assert_eq!(after.count("known"), 2);
 }
@@ -132,7 +137,7 @@ fn a_commit_fills_every_copy_but_underlines_only_the_leaders() {
 #[test]
 fn only_the_entry_that_was_committed_at_an_index_is_solid() {
     let stale = "cluster raft 5; WRITTEN; isolate A; request x=2 to A; timeout B; run 20ms";
-    let drawn = beside(&session(stale).scene());
+    let drawn = beside(&session(stale).shown_scene());
     assert!(drawn.get("cell-0-3").unwrap().has_class("hol"));
     assert!(drawn.get("cell-1-3").unwrap().has_class("ok"));
 }
@@ -141,7 +146,7 @@ fn only_the_entry_that_was_committed_at_an_index_is_solid() {
 fn a_chosen_value_is_solid_before_any_node_learns_it() {
     let accepted = "cluster multi-paxos 3; timeout A; run 20ms; network manual; request x=1; \
         deliver A->B Accept";
-    let drawn = beside(&session(accepted).scene());
+    let drawn = beside(&session(accepted).shown_scene());
     assert!(drawn.get("cell-1-1").unwrap().class.starts_with("cell ok unlearned"));
     assert_eq!(drawn.signs(), ["yes", "yes"]);
     assert!(drawn.text().contains("In the whole cluster|2 of 3|"), "{}", drawn.text());
@@ -149,13 +154,13 @@ fn a_chosen_value_is_solid_before_any_node_learns_it() {
 
 #[test]
 fn a_protocol_without_commits_has_plain_cells() {
-    let drawn = beside(&session("cluster register 3; request x=1 to A; settle").scene());
+    let drawn = beside(&session("cluster register 3; request x=1 to A; settle").shown_scene());
     assert_eq!([drawn.count("plain"), drawn.count("ok"), drawn.count("known")], [3, 0, 0]);
 }
 
 #[test]
 fn a_full_arc_is_the_longest_timeout_and_a_leader_has_none() {
-    let scene = session("cluster raft 3; set election-timeout 100ms..400ms; WRITTEN").scene();
+    let scene = session("cluster raft 3; set election-timeout 100ms..400ms; WRITTEN").shown_scene();
     for later in [0, 40_000] {
         let clock = scene.now + Micros(later);
         let drawn = Drawn::with(&scene, LAB, None, clock);
@@ -169,7 +174,7 @@ fn a_full_arc_is_the_longest_timeout_and_a_leader_has_none() {
 #[test]
 fn the_tally_counts_only_the_replies_that_have_arrived() {
     let stored = "cluster raft 5; WRITTEN; network manual; request y=2; deliver A->B; deliver A->C";
-    let after = |more: &str| beside(&session(&format!("{stored}; {more}")).scene());
+    let after = |more: &str| beside(&session(&format!("{stored}; {more}")).shown_scene());
     let drawn = after("deliver B->A");
     assert_eq!(drawn.signs(), ["yes", "yes", "awaited"]);
     assert!(drawn.text().contains("2 of 5|replicas of entry 3|"), "{}", drawn.text());
@@ -178,28 +183,27 @@ fn the_tally_counts_only_the_replies_that_have_arrived() {
 
 #[test]
 fn a_split_vote_has_a_column_and_arrows_for_each_candidate() {
-    let scene = session(SPLIT).scene();
+    let scene = session(SPLIT).shown_scene();
     for frame in FRAMES {
         let drawn = Drawn::of(&scene, frame);
         assert!(drawn.text().contains("2 of 5|for A|2 of 5|for E|"), "{}", drawn.text());
         assert_eq!(drawn.signs(), ["yes", "yes", "no", "yes", "yes"]);
         assert_eq!(drawn.count("vote"), 2);
     }
-    let decided = session(&format!("{SPLIT}; restart B; timeout A; settle; crash A")).scene();
+    let decided = session(&format!("{SPLIT}; restart B; timeout A; settle; crash A")).shown_scene();
     assert_eq!(Drawn::of(&decided, LAB).count("vote"), 0);
 }
 
 #[test]
 fn a_lesson_that_counts_nothing_shows_no_rivals() {
-    let mut scene = session(SPLIT).scene();
-    Emphasis::parse("none", &[]).unwrap().apply(&mut scene);
+    let scene = spec("none").show(session(SPLIT).scene());
     assert!(Drawn::of(&scene, LAB).signs().is_empty());
 }
 
 #[test]
 fn every_log_of_figure_7_shows_its_last_entry_beside_a_panel() {
     let text = crate::scenario::presets::named("raft", "figure-7").unwrap().text;
-    let scene = open_within(text, None).unwrap().session.restarted().unwrap().scene();
+    let scene = open_within(text, None).unwrap().session.restarted().unwrap().shown_scene();
 
     for frame in [LAB, Frame { width: 946, height: 536 }] {
         let drawn = Drawn::of(&scene, frame);
@@ -212,7 +216,7 @@ fn every_log_of_figure_7_shows_its_last_entry_beside_a_panel() {
 #[test]
 fn hidden_entries_are_counted_and_the_selected_entry_is_never_among_them() {
     let writes = "request x=1; run 9ms; ".repeat(18);
-    let scene = session(&format!("cluster raft 3; WRITTEN; {writes}run 9ms")).scene();
+    let scene = session(&format!("cluster raft 3; WRITTEN; {writes}run 9ms")).shown_scene();
     for frame in FRAMES {
         for index in [1, 7, 20] {
             let drawn = Drawn::with(&scene, frame, Some(Target::Cell(1, index)), scene.now);
@@ -232,14 +236,14 @@ fn the_index_where_logs_diverge_stays_in_view() {
     let long = "2:y=1 ".repeat(12);
     let given = format!("cluster raft 3; given A log=[1:x=1 1:x=2]; given B log=[1:x=1 {long}]");
     for frame in FRAMES {
-        let drawn = Drawn::of(&session(&given).scene(), frame);
+        let drawn = Drawn::of(&session(&given).shown_scene(), frame);
         assert!(drawn.get("cell-0-2").and(drawn.get("cell-1-2")).is_some(), "{frame:?}");
     }
 }
 
 #[test]
 fn an_overwritten_entry_stands_above_its_own_column() {
-    let scene = session(OVERWRITTEN).scene();
+    let scene = session(OVERWRITTEN).shown_scene();
     for frame in [LAB, EMBED, PHONE] {
         let drawn = Drawn::of(&scene, frame);
         let (struck, cell) = (drawn.get("struck0").unwrap().at, drawn.get("cell-0-3").unwrap().at);
@@ -252,11 +256,11 @@ fn an_overwritten_entry_stands_above_its_own_column() {
 fn nodes_move_neither_during_a_run_nor_for_a_side_panel() {
     let mut session = session("cluster raft 5; WRITTEN; crash A; run 400ms; request y=2; run 9ms");
     let places =
-        |scene: &Scene, width, beside| layout(scene, Frame { width, ..LAB }, beside).places;
-    let first = places(&session.scene(), LAB.width, Beside::All);
+        |scene: &ShownScene, width, beside| layout(scene, Frame { width, ..LAB }, beside).places;
+    let first = places(&session.shown_scene(), LAB.width, Beside::All);
     for step in (0..session.last_step()).step_by(7) {
         session.seek(step);
-        let scene = session.scene();
+        let scene = session.shown_scene();
         for (width, beside) in [(1_366, Beside::Logs), (1_106, Beside::All), (946, Beside::All)] {
             assert_eq!(places(&scene, width, beside), first);
         }
@@ -267,7 +271,7 @@ fn nodes_move_neither_during_a_run_nor_for_a_side_panel() {
 fn nodes_and_clients_keep_apart_and_inside_the_network() {
     for size in 1..=9 {
         let requests = "run until leader != none; request x=1; request y=2 as c2 to A";
-        let scene = session(&format!("cluster raft {size}; {requests}")).scene();
+        let scene = session(&format!("cluster raft {size}; {requests}")).shown_scene();
         for frame in FRAMES {
             let layout = layout(&scene, frame, Beside::All);
             for (place, one) in layout.places.iter().enumerate() {
@@ -298,7 +302,7 @@ fn nodes_and_clients_keep_apart_and_inside_the_network() {
 #[test]
 fn the_key_depends_only_on_the_protocol() {
     let key = |lines: &str| {
-        let drawn = Drawn::of(&session(lines).scene(), EMBED);
+        let drawn = Drawn::of(&session(lines).shown_scene(), EMBED);
         drawn.0.iter().find(|it| it.class == "looks").unwrap().label.clone().unwrap().text
     };
     assert!(key("cluster raft 3").contains("committed; not committed; leader's matchIndex"));
@@ -309,8 +313,8 @@ fn the_key_depends_only_on_the_protocol() {
 #[test]
 fn a_lean_key_names_only_what_is_drawn_and_the_pointers_wait_for_their_leader() {
     let drawn = |lines: &str, selected: Option<usize>| {
-        let mut scene = session(lines).scene();
-        scene.extras.is_lean = true;
+        let mut scene = session(lines).shown_scene();
+        scene.spec.is_lean = true;
         let seen = Seen { selected: selected.map(Target::Node), before: None };
         let shapes = (RING.beside)(&scene, &(RING.layout)(&scene, LAB, Beside::All), seen);
         let (key, rest) = shapes.into_iter().partition(|shape| shape.class == "looks");
@@ -335,7 +339,7 @@ fn the_key_lists_only_what_its_picture_can_show() {
         let scene = session(&format!(
             "cluster raft {size}; WRITTEN; network manual; request x=2; deliver A->B"
         ))
-        .scene();
+        .shown_scene();
         for (frame, beside) in
             FRAMES.into_iter().flat_map(|it| [(it, Beside::All), (it, Beside::Logs)])
         {
@@ -354,7 +358,7 @@ fn the_key_lists_only_what_its_picture_can_show() {
 
 #[test]
 fn a_mark_is_added_to_its_target_and_changes_nothing_else() {
-    let scene = session("cluster raft 3; WRITTEN").scene();
+    let scene = session("cluster raft 3; WRITTEN").shown_scene();
     let look = StageParams { frame: LAB, clock: scene.now, selected: None, beside: Beside::All };
     let plain = RING.picture(&scene, Seen::default(), look);
     let mut marked = plain.clone();

@@ -27,7 +27,7 @@ fn asked(lines: &str) -> (Session, RollCall) {
 
 /// The marks of a picture, and the shapes beside its nodes as the stage has drawn them.
 fn drawn(session: &Session, call: &RollCall, frame: Frame) -> (Vec<Shape>, Vec<Shape>) {
-    let scene = &focused(&session.scene(), call);
+    let scene = &focused(&session.shown_scene(), call);
     let stage = stage::of(scene);
     let mut layout = (stage.layout)(scene, frame, Beside::All);
     make_room(scene, call, &mut layout);
@@ -84,7 +84,7 @@ fn stopped_messages_are_marked_and_only_a_phone_leaves_out_the_labels() {
 #[test]
 fn space_time_highlights_the_cited_steps() {
     let (session, call) = asked(SHORT);
-    let scene = session.scene();
+    let scene = session.shown_scene();
     let cited: Vec<u64> = call.rows.iter().filter_map(|row| row.step).collect();
 
     for (arrangement, class) in [(Arrangement::Rounds, "marker"), (Arrangement::Time, "halo")] {

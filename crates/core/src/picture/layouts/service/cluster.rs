@@ -8,12 +8,15 @@ use super::{Data, program};
 use crate::picture::parts::docks::Docks;
 use crate::picture::parts::layout::Layout;
 use crate::picture::parts::target::Target;
+use crate::picture::shown::ShownScene;
 use crate::picture::{Form, Shape};
+use crate::scene::NodeScene;
 use crate::scene::consequences::Mark;
+use crate::scene::extras::Extras;
 use crate::scene::{ClientScene, MessageEnd, MessageScene, Scene};
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::headline::Count;
-use quorarium_engine::protocol::inspect::{MembersView, NodeView};
+use quorarium_engine::protocol::inspect::MembersView;
 use std::rc::Rc;
 
 /// The index of each of the ring's nodes among all nodes, and the number of those.
@@ -23,7 +26,7 @@ pub(super) struct Numbering {
 }
 
 impl Numbering {
-    pub fn of(scene: &Scene) -> Numbering {
+    pub fn of(scene: &ShownScene) -> Numbering {
         let nodes = scene.nodes.len();
         let members = (0..nodes).filter(|index| scene.nodes[*index].program.is_none()).collect();
         Numbering { members, nodes }
@@ -60,7 +63,7 @@ impl Numbering {
     }
 
     /// The scene that the ring draws.
-    pub fn cluster(&self, data: &Data, scene: &Scene) -> Scene {
+    pub fn cluster(&self, data: &Data, scene: &ShownScene) -> ShownScene {
         let client = |index: usize| ClientScene {
             name: scene.nodes[index].name.clone(),
             sequence: 0,
@@ -71,17 +74,24 @@ impl Numbering {
             matching: None,
         };
 
-        let mut cluster = scene.clone();
-        cluster.service = None;
-        cluster.nodes.retain(|node| node.program.is_none());
-        cluster.clients = program::shown(scene).map(client).collect();
-        cluster.messages = scene.messages.iter().filter_map(|it| self.message(it)).collect();
-        cluster.cuts = self.links(&scene.cuts);
-        cluster.extras.lossy = self.links(&scene.extras.lossy);
+        let members = scene.members().cloned();
+        let facts = Scene {
+            service: None,
+            nodes: members.map(|node| self.node(node)).collect(),
+            clients: program::shown(scene).map(client).collect(),
+            messages: scene.messages.iter().filter_map(|it| self.message(it)).collect(),
+            cuts: self.links(&scene.cuts),
+            members: scene
+                .members
+                .clone()
+                .map(|own| if self.has_joined_member() { self.members(own) } else { own }),
+            extras: Extras { lossy: self.links(&scene.extras.lossy), ..scene.extras.clone() },
+            ..Scene::clone(scene)
+        };
 
         // The service's data says more than each member's `state` would.
-        cluster.extras.values = Some(false);
-
+        let mut cluster =
+            ShownScene { facts: Rc::new(facts), values: Some(false), ..scene.clone() };
         if let Some(moment) = &mut cluster.moment {
             moment.node = moment.node.and_then(|node| self.in_ring(node));
             moment.deciding = moment.deciding.as_ref().and_then(|it| self.message(it));
@@ -93,9 +103,9 @@ impl Numbering {
     }
 
     /// Renumbers what refers only to members.
-    fn renumber(&self, cluster: &mut Scene) {
-        let extras = &mut cluster.extras;
-        for count in cluster.count.iter_mut().chain(&mut extras.counts).chain(&mut extras.rivals) {
+    fn renumber(&self, cluster: &mut ShownScene) {
+        for count in cluster.count.iter_mut().chain(&mut cluster.counts).chain(&mut cluster.rivals)
+        {
             self.renumber_count(count);
         }
         for mark in &mut cluster.consequences.marks {
@@ -103,12 +113,8 @@ impl Numbering {
                 *node = self.in_ring(*node).unwrap_or_default();
             }
         }
-
-        cluster.members.iter_mut().for_each(|members| self.renumber_members(members));
-        for node in &mut cluster.nodes {
-            for view in node.view.iter_mut().chain(&mut node.disk_view) {
-                self.renumber_view(Rc::make_mut(view));
-            }
+        for (user, members) in &mut cluster.recounted {
+            (*user, *members) = (self.id(*user).unwrap_or_default(), self.members(members.clone()));
         }
     }
 
@@ -124,7 +130,7 @@ impl Numbering {
         }
     }
 
-    fn renumber_members(&self, members: &mut MembersView) {
+    fn members(&self, mut members: MembersView) -> MembersView {
         for group in &mut members.groups {
             group.nodes = self.set(group.nodes);
             group.counted = self.set(group.counted);
@@ -132,11 +138,19 @@ impl Numbering {
         for (learner, _) in &mut members.learners {
             *learner = self.id(*learner).unwrap_or_default();
         }
+        members
     }
 
-    fn renumber_view(&self, view: &mut NodeView) {
-        view.votes_for = view.votes_for.and_then(|node| self.in_ring(node));
-        view.members.iter_mut().for_each(|members| self.renumber_members(members));
+    fn node(&self, mut node: NodeScene) -> NodeScene {
+        // A view has the whole log, so it is copied only if some index has changed.
+        for view in
+            node.view.iter_mut().chain(&mut node.disk_view).filter(|_| self.has_joined_member())
+        {
+            let view = Rc::make_mut(view);
+            view.votes_for = view.votes_for.and_then(|node| self.in_ring(node));
+            view.members = view.members.take().map(|members| self.members(members));
+        }
+        node
     }
 
     /// A selected target as the ring knows it.

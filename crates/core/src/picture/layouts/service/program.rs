@@ -8,11 +8,12 @@ use crate::picture::parts::layout::{Layout, Port, along};
 use crate::picture::parts::node::{self, Attention};
 use crate::picture::parts::selection::{self, Mark};
 use crate::picture::parts::target::Target;
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Form, Point, Shape};
-use crate::scene::{MessageEnd, Scene};
+use crate::scene::MessageEnd;
 use quorarium_engine::protocol::cluster::NodeId;
 
-fn has_message(scene: &Scene, ends: &[usize]) -> bool {
+fn has_message(scene: &ShownScene, ends: &[usize]) -> bool {
     let is_end = |from: &MessageEnd, to: &MessageEnd, node: &usize| {
         [from, to].contains(&&MessageEnd::Node(*node))
     };
@@ -20,7 +21,7 @@ fn has_message(scene: &Scene, ends: &[usize]) -> bool {
 }
 
 /// The programs that have done something, or that a message is on its way to.
-pub(super) fn shown(scene: &Scene) -> impl Iterator<Item = usize> {
+pub(super) fn shown(scene: &ShownScene) -> impl Iterator<Item = usize> {
     (0..scene.nodes.len()).filter(|index| {
         let node = &scene.nodes[*index];
         node.program.is_some() && (!node.is_unused() || has_message(scene, &[*index]))
@@ -28,7 +29,7 @@ pub(super) fn shown(scene: &Scene) -> impl Iterator<Item = usize> {
 }
 
 /// Gives each program the spot that the ring has found for it.
-pub(super) fn place(data: &Data, scene: &Scene, ring: &Layout) -> Vec<Program> {
+pub(super) fn place(data: &Data, scene: &ShownScene, ring: &Layout) -> Vec<Program> {
     let program = |(node, spot): (usize, &Option<Spot>)| {
         Some(Program { node, spot: (*spot)?, status: (data.status_of)(scene, node) })
     };
@@ -37,7 +38,7 @@ pub(super) fn place(data: &Data, scene: &Scene, ring: &Layout) -> Vec<Program> {
 
 /// Adds the programs to a layout. Each has a link to its server, and to any node that it is cut off
 /// from or exchanges a message with.
-pub(super) fn connect(data: &Data, scene: &Scene, programs: &[Program], layout: &mut Layout) {
+pub(super) fn connect(data: &Data, scene: &ShownScene, programs: &[Program], layout: &mut Layout) {
     for program in programs {
         layout.places[program.node] = program.spot.at;
         layout.without_figure.remove(NodeId(program.node as u8));
@@ -64,7 +65,7 @@ pub(super) fn connect(data: &Data, scene: &Scene, programs: &[Program], layout: 
 
 impl Program {
     /// Draws its box and its status. A long name takes the place of the status.
-    pub fn figure(&self, scene: &Scene, attention: Attention) -> Shape {
+    pub fn figure(&self, scene: &ShownScene, attention: Attention) -> Shape {
         let node = &scene.nodes[self.node];
         let room = self.spot.bounds();
         let width =

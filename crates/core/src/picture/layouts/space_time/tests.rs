@@ -38,7 +38,7 @@ fn drawn(
     past: Option<&CausalPast>,
 ) -> Vec<Shape> {
     let weave = section(session, session.position(), frame.width, arrangement);
-    picture(&weave, &session.scene(), frame, arrangement, past)
+    picture(&weave, &session.shown_scene(), frame, arrangement, past)
 }
 
 /// The shapes of a class, at any depth.

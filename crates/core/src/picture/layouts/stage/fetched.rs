@@ -9,6 +9,7 @@ use crate::picture::layouts::service::{self, ServiceStages};
 use crate::picture::layouts::transaction::TRANSACTION;
 use crate::picture::layouts::{etcd, locks_and_recipes};
 use crate::picture::parts::target::Target;
+use crate::picture::shown::ShownScene;
 use crate::picture::{Frame, Shape};
 use crate::scene::Scene;
 use quorarium_engine::protocol::deferred::Deferred;
@@ -76,7 +77,7 @@ pub fn beside_console(scene: &Scene) -> &'static Stage {
 
 /// The picture of a service's data that stands above the console, next to a stage of this height.
 pub fn above_console(
-    scene: &Scene,
+    scene: &ShownScene,
     selected: Option<Target>,
     stage_height: u32,
 ) -> Option<(Vec<Shape>, Frame)> {

@@ -34,7 +34,7 @@ fn sessions() -> Vec<(String, Session)> {
 fn keys_are_unlike_everything_is_inside_and_the_text_is_well_formed() {
     for (name, mut session) in sessions() {
         session.seek(session.last_step() / 2);
-        let scene = session.scene();
+        let scene = session.shown_scene();
         for frame in FRAMES {
             for beside in [Beside::All, Beside::Writes, Beside::Nothing] {
                 let look = StageParams { frame, clock: scene.now, selected: Some(0), beside };
@@ -51,7 +51,7 @@ fn keys_are_unlike_everything_is_inside_and_the_text_is_well_formed() {
 fn time_moves_messages_and_timers_and_nothing_else() {
     let (_, mut session) = sessions().remove(0);
     session.seek(5);
-    let scene = session.scene();
+    let scene = session.shown_scene();
     let at = |later: u64| {
         let clock = scene.now + Micros(later);
         let look = StageParams { frame: FRAMES[3], clock, selected: None, beside: Beside::All };

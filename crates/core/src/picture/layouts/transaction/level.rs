@@ -5,7 +5,7 @@ use crate::picture::Point;
 use crate::picture::parts::docks::{Dock, Docks};
 use crate::picture::parts::layout::{AROUND, Bounds, Layout, count, length, outer_radius};
 use crate::picture::parts::table::has_logs;
-use crate::scene::Scene;
+use crate::picture::shown::ShownScene;
 
 /// The least and the greatest radius of a node.
 const SMALLEST: i32 = 130;
@@ -19,7 +19,7 @@ const DOCK_LEAST: i32 = 1_500;
 /// The coordinator takes the upper left corner and the dock the lower left one. The participants curve
 /// around the lower right corner, so that no link passes behind a node. A coordinator of several nodes
 /// cannot stand like this, because rows are too close together for the messages between them.
-pub fn with_rows(scene: &Scene, layout: &Layout) -> Option<(Vec<Point>, i32, Docks)> {
+pub fn with_rows(scene: &ShownScene, layout: &Layout) -> Option<(Vec<Point>, i32, Docks)> {
     let rows = layout.rows;
     let network = rows.table.network;
     if rows.table.is_stacked || !has_logs(layout.beside) {

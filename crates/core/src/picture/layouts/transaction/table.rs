@@ -9,8 +9,9 @@ use crate::picture::parts::node::{latest_view, role_name};
 use crate::picture::parts::rows::{self, tray};
 use crate::picture::parts::sign::PADLOCK;
 use crate::picture::parts::viewpoint::Seen;
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Form, Point, Shape};
-use crate::scene::{NodeScene, Scene};
+use crate::scene::NodeScene;
 use quorarium_engine::protocol::command::written;
 use quorarium_engine::protocol::inspect::LogCell;
 use quorarium_engine::protocol::transaction::ParticipantView;
@@ -36,7 +37,7 @@ pub fn state(node: &NodeScene) -> &'static str {
     }
 }
 
-pub fn shapes(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
+pub fn shapes(scene: &ShownScene, layout: &Layout, seen: Seen) -> Vec<Shape> {
     let rows = layout.rows;
     let (left, height) = (rows.role.unwrap_or(rows.log.0), rows.cell().min(340));
     let states = match rows.log.1 - left - KEY - GAP - RECORDS {
@@ -70,7 +71,7 @@ pub fn shapes(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
 
 /// Draws the state, and below it what the node is waiting for, if there is room.
 fn state_texts(
-    scene: &Scene,
+    scene: &ShownScene,
     node: &NodeScene,
     (x, width): (i32, i32),
     rows: Rows,
@@ -131,7 +132,7 @@ fn key(node: &NodeScene, participant: &ParticipantView, x: i32, height: i32) -> 
 
 /// Draws the records between two edges, folding the oldest if they do not fit, and returns where they end. Those after the first `known` are new.
 fn records(
-    scene: &Scene,
+    scene: &ShownScene,
     node: &NodeScene,
     known: Option<usize>,
     (left, right): (i32, i32),
@@ -139,7 +140,7 @@ fn records(
 ) -> (Vec<Shape>, i32) {
     let log = latest_view(node).map_or(&[][..], |view| &view.log);
     let (font, size) =
-        if scene.extras.is_on_slide && height >= 180 { (" hall", 160) } else { ("", 120) };
+        if scene.spec.is_on_slide && height >= 180 { (" hall", 160) } else { ("", 120) };
     let width = |text: &str| Font::inter(size, 500).width(text) + 100;
     // The key, the classes and the text of each cell, if the records before `first` are folded.
     let cells = |first: usize| {
@@ -176,7 +177,7 @@ fn records(
 }
 
 /// The classes of a record. It is dashed until it is durable, which for an entry of Raft means committed.
-fn look(scene: &Scene, node: &NodeScene, cell: &LogCell) -> String {
+fn look(scene: &ShownScene, node: &NodeScene, cell: &LogCell) -> String {
     let is_on_disk = || node.disk_view.as_ref().is_none_or(|disk| disk.log.contains(cell));
     match cell.epoch.number {
         0 => format!("cell {}t0", if is_on_disk() { "" } else { "hol " }),

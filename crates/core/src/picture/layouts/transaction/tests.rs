@@ -6,7 +6,7 @@ use crate::session::opening::open::open_scenario;
 #[test]
 fn each_node_is_level_with_its_row_and_clear_of_the_others_and_of_the_dock() {
     for cluster in ["two-phase-commit 2", "two-phase-commit 3"] {
-        let scene = open_scenario(&format!("cluster {cluster}\n")).unwrap().session.scene();
+        let scene = open_scenario(&format!("cluster {cluster}\n")).unwrap().session.shown_scene();
         for (width, height) in [(1_366, 438), (906, 420), (1_920, 800)] {
             let layout = layout(&scene, Frame { width, height }, Beside::All);
             for node in 0..scene.nodes.len() {

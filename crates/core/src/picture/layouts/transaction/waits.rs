@@ -2,8 +2,9 @@
 
 use super::participant;
 use crate::picture::parts::layout::{Layout, along, count};
+use crate::picture::shown::ShownScene;
 use crate::picture::{Form, Point, Shape};
-use crate::scene::{NodeScene, Scene};
+use crate::scene::NodeScene;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::translation::tr;
 
@@ -25,7 +26,7 @@ enum Wait {
 }
 
 /// A participant depends on the coordinator, whichever other nodes it has asked.
-fn wait(scene: &Scene, node: &NodeScene) -> Wait {
+fn wait(scene: &ShownScene, node: &NodeScene) -> Wait {
     let awaited: Vec<usize> = awaited(node).collect();
     match scene.leader() {
         _ if scene.coordinates(node) || awaited.is_empty() => Wait::Nodes(awaited),
@@ -36,7 +37,7 @@ fn wait(scene: &Scene, node: &NodeScene) -> Wait {
 }
 
 /// Says what a node is waiting for, if anything. More than `most` nodes are counted instead of named.
-pub fn words(scene: &Scene, node: &NodeScene, most: usize) -> Option<String> {
+pub fn words(scene: &ShownScene, node: &NodeScene, most: usize) -> Option<String> {
     let Wait::Nodes(nodes) = wait(scene, node) else {
         return Some(tr!("waits for a leader").into());
     };
@@ -49,7 +50,7 @@ pub fn words(scene: &Scene, node: &NodeScene, most: usize) -> Option<String> {
 
 /// Draws an arrow beside the link of each blocked participant. An ordinary wait gets none, because
 /// its arrow would point against the message that ends it.
-pub fn arrows(scene: &Scene, layout: &Layout) -> Vec<Shape> {
+pub fn arrows(scene: &ShownScene, layout: &Layout) -> Vec<Shape> {
     let mut all = Vec::new();
     for (waiter, node) in scene.nodes.iter().enumerate().filter(|(_, node)| is_blocked(node)) {
         let ends: Vec<(Point, Point)> = match wait(scene, node) {
@@ -73,7 +74,7 @@ pub fn arrows(scene: &Scene, layout: &Layout) -> Vec<Shape> {
     all
 }
 
-fn middle_of_coordinator(scene: &Scene, layout: &Layout) -> Point {
+fn middle_of_coordinator(scene: &ShownScene, layout: &Layout) -> Point {
     let size = scene.nodes.iter().filter(|node| scene.coordinates(node)).count();
     let mean =
         |of: fn(&Point) -> i32| layout.places[..size].iter().map(of).sum::<i32>() / count(size);

@@ -1,10 +1,12 @@
-//! Each word of an emphasis gives the picture that it promises, in runs like those of the lessons.
+//! Each choice of a spec gives the picture that it promises, in runs like those of the lessons.
 
 use super::*;
 use crate::picture::layouts::stage;
 use crate::picture::parts::layout::Beside;
 use crate::picture::parts::viewpoint::{Seen, StageParams};
+use crate::picture::test_support::spec;
 use crate::picture::{Form, Frame, Shape};
+use crate::scenario::subject::{CountChoice, Subject};
 use crate::session::opening::open::{open_scenario, open_within};
 
 const LESSON: Frame = Frame { width: 846, height: 450 };
@@ -14,15 +16,24 @@ const PHONE: Frame = Frame { width: 390, height: 300 };
 const WRITTEN: &str =
     "timers manual\nnetwork manual\ntimeout A\nsettle\nrequest x=1\nsettle\nheartbeat A\nsettle\n";
 
-fn scene(script: &str, count: &str, extras: &[&str]) -> Scene {
+fn scene(script: &str, count: &str, extras: &[&str]) -> ShownScene {
     let opened = open_within(script, None).unwrap_or_else(|error| panic!("{error}\n{script}"));
     assert_eq!(opened.problems, [], "{script}");
     let mut session = opened.session;
     session.seek(session.last_step());
-    let (mut scene, extras) = (session.scene(), extras.iter().map(ToString::to_string));
-    let emphasis = Emphasis::parse(count, &extras.collect::<Vec<_>>()).unwrap();
-    Emphasis { favors_logs: true, ..emphasis }.apply(&mut scene);
-    scene
+
+    let mut chosen = PictureSpec { favors_logs: true, ..spec(count) };
+    for extra in extras {
+        match extra.split_once(' ') {
+            Some(("index", index)) => chosen.index = index.parse().ok(),
+            Some(_) => chosen.subject = spec(extra).subject,
+            None => {
+                (chosen.has_values, chosen.has_timeouts) =
+                    (*extra == "values", *extra == "timeouts")
+            }
+        }
+    }
+    chosen.show(session.scene())
 }
 
 fn count(script: &str, words: &str) -> String {
@@ -31,7 +42,7 @@ fn count(script: &str, words: &str) -> String {
 }
 
 /// All texts of a picture and the classes of its log cells, each followed by a bar.
-fn drawn(scene: &Scene, frame: Frame) -> String {
+fn drawn(scene: &ShownScene, frame: Frame) -> String {
     fn words(shape: &Shape) -> String {
         match &shape.form {
             Form::Group { parts } if shape.has_class("memory") => {
@@ -47,7 +58,7 @@ fn drawn(scene: &Scene, frame: Frame) -> String {
 }
 
 #[track_caller]
-fn assert_draws(scene: &Scene, frame: Frame, expected: &[&str]) {
+fn assert_draws(scene: &ShownScene, frame: Frame, expected: &[&str]) {
     let drawn = drawn(scene, frame);
     for text in expected {
         assert!(drawn.contains(text), "no \"{text}\" in {drawn}");
@@ -56,13 +67,12 @@ fn assert_draws(scene: &Scene, frame: Frame, expected: &[&str]) {
 
 #[test]
 fn errors_list_the_valid_words() {
-    let error = |count, extra: &str| Emphasis::parse(count, &[extra.to_string()]).unwrap_err();
-    assert!(error("ballots", "values").contains("votes, promises"));
-    assert!(error("replicas 0", "values").contains("replicas INDEX"));
-    assert!(error("none for A", "values").contains("remove \"for\""));
-    assert!(error("votes", "range r0").contains("values, timeouts"));
-    let emphasis = Emphasis::parse("votes for Z", &[]).unwrap();
-    assert!(emphasis.check(&scene("cluster raft 3", "", &[])).unwrap_err().ends_with("A, B, C"));
+    let error = |count| CountChoice::parse(count).unwrap_err();
+    assert!(error("ballots").contains("votes, promises"));
+    assert!(error("replicas 0").contains("replicas INDEX"));
+    assert!(error("none for A").contains("remove \"for\""));
+    let unknown = spec("votes for Z").count.unknown_node(&scene("cluster raft 3", "", &[]));
+    assert!(unknown.unwrap().ends_with("A, B, C"));
 }
 
 #[test]
@@ -256,36 +266,32 @@ fn an_entry_that_is_the_subject_keeps_the_tally_and_is_not_folded() {
 fn a_subject_alone_leaves_the_other_extras_as_they_are() {
     let text = format!("{}note Look.\nabout message A->D\n", long_log());
     let session = open_within(&text, None).unwrap().session;
-    let mut scene = session.scene();
-    Emphasis::about(session.subject()).apply(&mut scene);
+    let scene = PictureSpec::about(session.subject()).show(session.scene());
 
-    let message = scene.messages.iter().find(|it| Some(it.number) == scene.extras.message);
+    let message = scene.messages.iter().find(|it| Some(it.number) == scene.message);
     assert_eq!(message.map(|it| scene.name_of(&it.to)), Some("D"));
-    assert_eq!((scene.extras.values, scene.count), (None, session.scene().count));
+    assert_eq!((scene.values, scene.count), (None, session.shown_scene().count));
 }
 
 #[test]
 fn a_chosen_count_has_only_the_nodes_that_form_the_quorum() {
     for cluster in ["cluster paxos 3", "cluster two-phase-commit-raft 3"] {
-        let mut scene = open_scenario(cluster).unwrap().session.scene();
-        Emphasis::parse("up", &[]).unwrap().apply(&mut scene);
+        let scene = spec("up").show(open_scenario(cluster).unwrap().session.scene());
         assert_eq!(scene.count.map(|it| it.of), Some(3), "{cluster}");
     }
 }
 
 /// The scene on the slide of a built-in lecture whose caption starts with these words.
-fn slide(protocol: &str, name: &str, caption: &str) -> Scene {
+fn slide(protocol: &str, name: &str, caption: &str) -> ShownScene {
     let lecture = crate::scenario::presets::named(protocol, name).unwrap();
     let mut session = open_scenario(lecture.text).unwrap().session;
     let stops = session.stops();
     let stop = stops.iter().flat_map(|it| it.captions()).find(|it| it.note.starts_with(caption));
     let stop = stop.expect(caption);
-    let emphasis = Emphasis::about(stop.subject.map(|it| Subject::parse(it).unwrap()));
+    let emphasis = PictureSpec::about(stop.subject.map(|it| Subject::parse(it).unwrap()));
 
     session.seek(stop.step);
-    let mut scene = session.scene();
-    Emphasis { is_on_slide: true, ..emphasis }.apply(&mut scene);
-    scene
+    PictureSpec { is_on_slide: true, ..emphasis }.show(session.scene())
 }
 
 #[test]

@@ -9,8 +9,8 @@ use crate::picture::parts::node::pause_tag;
 use crate::picture::parts::rows::pointers::{matched_mark, next_mark};
 use crate::picture::parts::sign::Sign;
 use crate::picture::parts::{links, rivals, rows};
+use crate::picture::shown::ShownScene;
 use crate::picture::{Form, Length, Point, Shape};
-use crate::scene::Scene;
 use quorarium_engine::protocol::profile::LabPicture;
 use quorarium_engine::protocol::timers::TimerKind;
 use quorarium_engine::translation::{lookup, tr};
@@ -20,9 +20,9 @@ const CENTER: Point = Point::new(80, 0);
 const ROUND: i32 = 160;
 
 /// Draws the key and the notes of a scene. `drawn` has the other shapes beside the nodes.
-pub(crate) fn of_cluster(scene: &Scene, layout: &Layout, drawn: &[Shape]) -> Vec<Shape> {
+pub(crate) fn of_cluster(scene: &ShownScene, layout: &Layout, drawn: &[Shape]) -> Vec<Shape> {
     // The outlines of quorums explain themselves in the same line.
-    let footer = layout.rows.footer.filter(|_| !scene.extras.has_outlines);
+    let footer = layout.rows.footer.filter(|_| !scene.spec.has_outlines);
     let Some(footer) = footer else { return Vec::new() };
     let frame = layout.frame;
 
@@ -33,7 +33,7 @@ pub(crate) fn of_cluster(scene: &Scene, layout: &Layout, drawn: &[Shape]) -> Vec
     let end = (right - notes.width()).max(footer.left);
     let mut all: Vec<Shape> = notes.notes(end, right, frame).into_iter().collect();
 
-    let shows = |class: &str| !scene.extras.is_lean || has_class(drawn, class);
+    let shows = |class: &str| !scene.spec.is_lean || has_class(drawn, class);
     let mut key = Key::default();
     add_entries(scene, layout, &shows, &mut key);
     add_network(scene, layout, &shows, &mut key);
@@ -56,7 +56,7 @@ pub(in crate::picture) fn has_class(shapes: &[Shape], class: &str) -> bool {
 }
 
 /// What had no room in the picture itself, and the faulty links whose looks are hard to guess.
-fn notes(scene: &Scene, layout: &Layout) -> Key {
+fn notes(scene: &ShownScene, layout: &Layout) -> Key {
     let mut notes = Key::default();
     voters::add_to_key(scene, &mut notes);
 
@@ -89,7 +89,7 @@ fn notes(scene: &Scene, layout: &Layout) -> Key {
 }
 
 /// Adds the two looks of an entry, and the leader's pointers into the logs of its followers.
-fn add_entries(scene: &Scene, layout: &Layout, shows: Shows, key: &mut Key) {
+fn add_entries(scene: &ShownScene, layout: &Layout, shows: Shows, key: &mut Key) {
     if !scene.has_commits() {
         return;
     }
@@ -116,7 +116,7 @@ fn add_entries(scene: &Scene, layout: &Layout, shows: Shows, key: &mut Key) {
 }
 
 /// Adds the line under a log.
-fn add_knowledge(scene: &Scene, layout: &Layout, key: &mut Key) {
+fn add_knowledge(scene: &ShownScene, layout: &Layout, key: &mut Key) {
     if scene.has_commits() && layout.is_ring() && rows::shows_knowledge(scene, layout) {
         let line = Shape::path("known", Point::default(), "M1 3h20v-4");
         let words = tr!("node knows it is {decided}", decided = lookup(scene.vocabulary.decided));
@@ -129,7 +129,7 @@ fn pointer(mark: fn(Point) -> Shape) -> Sample {
 }
 
 /// Adds the looks in the network: the arc of a timer, and the tokens that have no words on them.
-fn add_network(scene: &Scene, layout: &Layout, shows: Shows, key: &mut Key) {
+fn add_network(scene: &ShownScene, layout: &Layout, shows: Shows, key: &mut Key) {
     let has_timer = |kind| scene.extras.timer_kinds.contains(&kind);
     let is_signed = scene.picture == LabPicture::Certificates;
     if has_timer(TimerKind::Election) || has_timer(TimerKind::Timeout) {
@@ -168,7 +168,7 @@ fn add_network(scene: &Scene, layout: &Layout, shows: Shows, key: &mut Key) {
         }
     }
     // The item stays between a leader's heartbeats, or it would blink.
-    if has_timer(TimerKind::Heartbeat) && (!scene.extras.is_lean || scene.leader().is_some()) {
+    if has_timer(TimerKind::Heartbeat) && (!scene.spec.is_lean || scene.leader().is_some()) {
         key.add(token(Face::dot()), tr!("heartbeat"));
     }
 }

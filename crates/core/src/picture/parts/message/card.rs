@@ -7,8 +7,9 @@ use crate::picture::parts::docks::{self, Dock};
 use crate::picture::parts::font::Font;
 use crate::picture::parts::layout::{Bounds, Layout};
 use crate::picture::parts::target::Target;
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Form, Point, Shape};
-use crate::scene::{MessageEnd, MessageScene, Scene};
+use crate::scene::{MessageEnd, MessageScene};
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::sort::sort_by_number;
 use quorarium_engine::translation::tr;
@@ -50,7 +51,7 @@ fn is_superseded(messages: &[Shown], vote: &MessageScene) -> bool {
 ///
 /// Across a partition's wall, a card would seem to belong to the other side. It is left out, unless it
 /// is singled out and its own side has room.
-fn dock_of(scene: &Scene, layout: &Layout, shown: &Shown) -> Option<Dock> {
+fn dock_of(scene: &ShownScene, layout: &Layout, shown: &Shown) -> Option<Dock> {
     let is_singled_out = shown.is_singled_out();
     let at_receiver = || docks::of(layout, &shown.message.to).filter(|_| is_singled_out);
     let dock = docks::of(layout, shown.dock_owner()).or_else(at_receiver)?;
@@ -63,7 +64,11 @@ fn dock_of(scene: &Scene, layout: &Layout, shown: &Shown) -> Option<Dock> {
 }
 
 /// Draws the cards. Also returns the numbers of the messages that they cover.
-pub(super) fn shapes(scene: &Scene, layout: &Layout, messages: &[Shown]) -> (Vec<Shape>, Vec<u64>) {
+pub(super) fn shapes(
+    scene: &ShownScene,
+    layout: &Layout,
+    messages: &[Shown],
+) -> (Vec<Shape>, Vec<u64>) {
     // A heartbeat is explained only while nothing else happens, and its reply needs no explanation.
     let is_calm = messages.iter().all(|it| it.is_dot);
     let is_crowded = crowd::is_crowded(scene);
@@ -103,7 +108,7 @@ pub(super) fn shapes(scene: &Scene, layout: &Layout, messages: &[Shown]) -> (Vec
 /// The two texts of a card, whose title fits into this width. A message keeps its name if it can, so
 /// the words before the name are the first to move to the line.
 fn title_and_line(
-    scene: &Scene,
+    scene: &ShownScene,
     copies: &[&Shown],
     is_at_sender: bool,
     line: String,
@@ -133,7 +138,7 @@ fn title_and_line(
 }
 
 /// The senders of the messages on a card. A card about one particular message names only its sender.
-fn senders(scene: &Scene, copies: &[&Shown]) -> String {
+fn senders(scene: &ShownScene, copies: &[&Shown]) -> String {
     let named = if copies[0].rank <= Rank::Deciding { &copies[..1] } else { copies };
     let node = |it: &&Shown| match it.message.from {
         MessageEnd::Node(index) => Some(NodeId(index as u8)),
@@ -148,7 +153,7 @@ fn senders(scene: &Scene, copies: &[&Shown]) -> String {
 }
 
 /// Draws the card of these messages.
-fn card(scene: &Scene, dock: Dock, copies: &[&Shown], is_at_sender: bool) -> Shape {
+fn card(scene: &ShownScene, dock: Dock, copies: &[&Shown], is_at_sender: bool) -> Shape {
     let shown = copies[0];
     let message = shown.message;
     let inside = dock.room.width() - PADDING;

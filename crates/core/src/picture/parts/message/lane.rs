@@ -3,8 +3,9 @@
 use super::{Rank, Shown};
 use crate::picture::parts::client::client_position;
 use crate::picture::parts::layout::{Layout, along, length};
+use crate::picture::shown::ShownScene;
 use crate::picture::{Point, Shape};
-use crate::scene::{MessageEnd, MessageScene, Scene};
+use crate::scene::{MessageEnd, MessageScene};
 use quorarium_engine::protocol::profile::LabPicture;
 
 /// The distance from a client's center to the start of its messages.
@@ -34,7 +35,7 @@ pub(super) struct Lane<'a> {
 
 impl<'a> Lane<'a> {
     /// The lane of a message, or `None` if one of its ends is not in the picture.
-    pub fn new(scene: &Scene, layout: &'a Layout, message: &MessageScene) -> Option<Lane<'a>> {
+    pub fn new(scene: &ShownScene, layout: &'a Layout, message: &MessageScene) -> Option<Lane<'a>> {
         let (from, to) = ends(scene, layout, message)?;
         Some(Lane {
             layout,
@@ -97,7 +98,7 @@ pub(super) fn reach((width, height): (i32, i32), direction: Point) -> i32 {
 
 /// Tints each link that one of these messages uses, and highlights that of the deciding message.
 pub(super) fn trails<'a>(
-    scene: &Scene,
+    scene: &ShownScene,
     layout: &Layout,
     messages: impl Iterator<Item = &'a Shown<'a>>,
 ) -> Vec<Shape> {
@@ -137,7 +138,7 @@ pub(super) fn trails<'a>(
 }
 
 /// The center of a node or a client.
-pub(super) fn center(scene: &Scene, layout: &Layout, end: &MessageEnd) -> Option<Point> {
+pub(super) fn center(scene: &ShownScene, layout: &Layout, end: &MessageEnd) -> Option<Point> {
     match end {
         MessageEnd::Node(index) => layout.places.get(*index).copied(),
         MessageEnd::Client(name) => {
@@ -148,7 +149,7 @@ pub(super) fn center(scene: &Scene, layout: &Layout, end: &MessageEnd) -> Option
 }
 
 /// The points at which a message leaves its sender and reaches its receiver.
-fn ends(scene: &Scene, layout: &Layout, message: &MessageScene) -> Option<(Point, Point)> {
+fn ends(scene: &ShownScene, layout: &Layout, message: &MessageScene) -> Option<(Point, Point)> {
     let exit = |of: &MessageEnd, at: Point, toward: Point| match of {
         MessageEnd::Node(index) => layout.exit(*index, toward),
         MessageEnd::Client(_) => along(at, toward, CLIENT),

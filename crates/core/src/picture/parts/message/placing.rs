@@ -8,8 +8,9 @@ use crate::picture::parts::font::Font;
 use crate::picture::parts::free_space::FreeSpace;
 use crate::picture::parts::layout::{Bounds, Layout, along, length};
 use crate::picture::parts::target::Target;
+use crate::picture::shown::ShownScene;
 use crate::picture::{Point, Shape};
-use crate::scene::{MessageEnd, MessageScene, Scene};
+use crate::scene::{MessageEnd, MessageScene};
 use quorarium_engine::protocol::sort::sort_by_number;
 
 /// The space that a token keeps around itself, and how much further its tip reaches.
@@ -122,7 +123,7 @@ impl Placed<'_> {
 
 /// Places the token of each stack in what is left of the room.
 pub(super) fn tokens<'a>(
-    scene: &Scene,
+    scene: &ShownScene,
     layout: &Layout,
     stacks: &'a [Stack<'a>],
     mut room: FreeSpace,

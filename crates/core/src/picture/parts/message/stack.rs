@@ -1,7 +1,7 @@
 //! Decides which messages share a token: those that are at the same place on the same link.
 
 use super::{Rank, Shown};
-use crate::scene::Scene;
+use crate::picture::shown::ShownScene;
 use quorarium_engine::protocol::sort::sort_by_number;
 
 /// The most tokens on one link in one direction. Under load, further messages join the last token.
@@ -30,7 +30,7 @@ fn has_same_link(one: &Shown, other: &Shown) -> bool {
 }
 
 /// The stacks of the messages that are on their links, in back-to-front order.
-pub(super) fn of<'a>(scene: &Scene, messages: &'a [Shown<'a>]) -> Vec<Stack<'a>> {
+pub(super) fn of<'a>(scene: &ShownScene, messages: &'a [Shown<'a>]) -> Vec<Stack<'a>> {
     let mut stacks: Vec<Stack> = Vec::new();
     // The dots come last, so that a heartbeat never pushes another token back.
     let moving = |is_dot| messages.iter().filter(move |it| !it.is_docked() && it.is_dot == is_dot);
@@ -57,7 +57,7 @@ pub(super) fn of<'a>(scene: &Scene, messages: &'a [Shown<'a>]) -> Vec<Stack<'a>>
 
     // Hovering must not reorder the tokens, because a browser loses a click on an element that moves.
     let depth = |stack: &Stack| match stack.top() {
-        top if scene.extras.message == Some(top.message.number) => 4,
+        top if scene.message == Some(top.message.number) => 4,
         top if top.rank == Rank::Deciding && has_value(top) => 3,
         top if top.rank == Rank::Deciding || has_value(top) => 2,
         top => u64::from(!top.is_dot),

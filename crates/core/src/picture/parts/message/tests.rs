@@ -22,20 +22,20 @@ const COMMITTED: &str = "cluster raft 5; timeout A; settle; network manual; requ
 const LYING: &str = "cluster pbft 4; byzantine D; request x=1; run until sent.Prepare = 9";
 
 /// The scene at the end of a scenario whose lines are separated by semicolons.
-fn scene(lines: &str) -> Scene {
+fn scene(lines: &str) -> ShownScene {
     let text = lines.replace("; ", "\n");
     let opened = open_within(&text, None).unwrap_or_else(|error| panic!("{error}\n{text}"));
     assert_eq!(opened.problems, [], "{text}");
-    opened.session.scene()
+    opened.session.shown_scene()
 }
 
-fn still(scene: &Scene, frame: Frame, beside: Beside) -> Vec<Shape> {
+fn still(scene: &ShownScene, frame: Frame, beside: Beside) -> Vec<Shape> {
     let look = StageParams { frame, clock: scene.now, selected: None, beside };
     stage::of(scene).shapes(scene, look)
 }
 
 /// Draws the messages into an otherwise empty picture.
-fn draw_alone(scene: &Scene, layout: &Layout, flights: Flights) -> Layers {
+fn draw_alone(scene: &ShownScene, layout: &Layout, flights: Flights) -> Layers {
     draw(scene, layout, flights, &|| FreeSpace::new(Bounds::of(layout.frame)))
 }
 
@@ -93,7 +93,7 @@ fn the_deciding_reply_touches_its_receiver_and_its_card_covers_the_others() {
 fn the_messages_of_a_key_moment_stay_docked_until_one_is_selected() {
     let scene = scene("cluster raft 3; timeout A; run until leader = A");
     let layout = (stage::of(&scene).layout)(&scene, LAPTOP, Beside::All);
-    let trips = Trip::at_rest(&scene, scene.now);
+    let trips = scene.trips_at_rest(scene.now);
     let next = &scene.moment.as_ref().unwrap().next;
     let held = Flights::new(&trips);
     let has_token = |flights: Flights| {
@@ -250,7 +250,7 @@ fn a_named_message_gets_a_card_even_if_its_sender_has_no_dock() {
         propose P1 X; propose P2 Y; deliver P2->A1; deliver P1->A1",
     );
     let nack = scene.messages.iter().find(|it| it.kind == "Nack").unwrap().number;
-    let trips = Trip::at_rest(&scene, scene.now);
+    let trips = scene.trips_at_rest(scene.now);
 
     for frame in [LAPTOP, PHONE] {
         let layout = (stage::of(&scene).layout)(&scene, frame, Beside::All);
@@ -303,7 +303,7 @@ fn jumps(text: &str, frame: Frame, remembers: bool) -> usize {
             traffic.follow(&session);
         }
 
-        let scene = session.scene();
+        let scene = session.shown_scene();
         let stage = stage::of(&scene);
         let layout = (stage.layout)(&scene, frame, Beside::All);
         let beside = (stage.beside)(&scene, &layout, Seen::default());

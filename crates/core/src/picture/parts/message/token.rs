@@ -11,8 +11,9 @@ use crate::picture::parts::node::{latest_view, shortened};
 use crate::picture::parts::selection::{self, Mark};
 use crate::picture::parts::sign;
 use crate::picture::parts::target::Target;
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Form, Length, Point, Shape};
-use crate::scene::{MessageScene, Scene};
+use crate::scene::MessageScene;
 use quorarium_engine::protocol::command::written;
 use quorarium_engine::protocol::inspect::LogCell;
 
@@ -45,7 +46,7 @@ pub(in crate::picture) struct Face {
 }
 
 impl Face {
-    pub(super) fn of(scene: &Scene, Shown { message, is_dot, .. }: &Shown) -> Face {
+    pub(super) fn of(scene: &ShownScene, Shown { message, is_dot, .. }: &Shown) -> Face {
         let card = &message.card;
         if message.is_changed {
             return Face::with_text("lie", &words::falsehood(message), HEIGHT / 2);
@@ -67,7 +68,7 @@ impl Face {
                 Face { size: (width, HEIGHT), parts, ..Face::request("") }
             }
             None => match words::badge(scene, message.epoch) {
-                _ if scene.extras.omits.epochs && !card.lacks_epoch => Face::request(""),
+                _ if scene.spec.hides_epochs && !card.lacks_epoch => Face::request(""),
                 badge if badge.is_empty() => Face::request(&brief(&card.short_name)),
                 badge => Face::request(&badge),
             },
@@ -147,7 +148,7 @@ struct Carried {
 
 /// The values on a message's token. A request shows its first entry, and a report all that its card
 /// has. A last cell counts the others, as a fold does in a log.
-fn values(scene: &Scene, message: &MessageScene) -> Vec<Carried> {
+fn values(scene: &ShownScene, message: &MessageScene) -> Vec<Carried> {
     let card = &message.card;
     let plain = |text: String| Carried { class: "cell".to_string(), text };
     if !card.label.is_empty() {
@@ -159,7 +160,7 @@ fn values(scene: &Scene, message: &MessageScene) -> Vec<Carried> {
     }
 
     // Among several values, only the color tells the ballot.
-    let shows_number = card.reports_value() && card.cells.len() == 1 && !scene.extras.omits.epochs;
+    let shows_number = card.reports_value() && card.cells.len() == 1 && !scene.spec.hides_epochs;
     let carried = |cell: &LogCell| {
         let name = written(cell.name());
         let mut text =
@@ -195,7 +196,7 @@ fn first_words(mut command: &str) -> &str {
 
 /// The classes of a carried entry, which looks like its copies in the logs or in the table of
 /// ballots. If the message does not know the index, the logs do.
-fn cell_class(scene: &Scene, cell: &LogCell) -> String {
+fn cell_class(scene: &ShownScene, cell: &LogCell) -> String {
     if let Some(ballot) = scene.ballots.iter().find(|it| it.number == cell.number) {
         return format!("cell {} {}", scene.ballot_look(ballot), scene.hue(cell.epoch));
     }
@@ -228,7 +229,7 @@ fn cells(values: &[Carried], middle: i32, height: i32) -> (i32, Vec<Shape>) {
 }
 
 /// Draws the token of each stack.
-pub(super) fn shapes(scene: &Scene, layout: &Layout, placed: Vec<Placed>) -> Vec<Shape> {
+pub(super) fn shapes(scene: &ShownScene, layout: &Layout, placed: Vec<Placed>) -> Vec<Shape> {
     let bounds: Vec<Bounds> = placed.iter().map(Placed::bounds).collect();
     let widest = if layout.frame.is_narrow() || scene.network_manual { FINGER } else { HEIGHT };
 
@@ -251,7 +252,7 @@ pub(super) fn times(stack: &Stack) -> Option<String> {
 }
 
 /// Draws a token, with a click area if that is larger than the token.
-fn shape(scene: &Scene, token: Placed, area: Option<Bounds>) -> Shape {
+fn shape(scene: &ShownScene, token: Placed, area: Option<Bounds>) -> Shape {
     let Placed { stack, mut face, at, direction } = token;
     let top = stack.top();
     let (width, height) = face.size;
@@ -297,7 +298,7 @@ fn shape(scene: &Scene, token: Placed, area: Option<Bounds>) -> Shape {
 }
 
 /// Makes a token a target that the reader can point at, as long as its message is in flight.
-fn finish(scene: &Scene, stack: &Stack, mut shape: Shape) -> Shape {
+fn finish(scene: &ShownScene, stack: &Stack, mut shape: Shape) -> Shape {
     let top = stack.top();
     let Some(trip) = top.trip else {
         let words = words::describe(scene, &shape, &stack.all);

@@ -2,8 +2,9 @@
 
 use super::Shown;
 use crate::picture::parts::node::shortened;
+use crate::picture::shown::ShownScene;
 use crate::picture::{Form, Shape};
-use crate::scene::{MessageScene, Scene};
+use crate::scene::MessageScene;
 use quorarium_engine::protocol::epoch::Epoch;
 use quorarium_engine::translation::tr;
 
@@ -14,8 +15,8 @@ const FALSEHOOD: usize = 18;
 const LISTED: usize = 8;
 
 /// The term, ballot or epoch of a message, as on a node's badge. It is empty if the message has none.
-pub(super) fn badge(scene: &Scene, epoch: Epoch) -> String {
-    if scene.extras.omits.epochs || epoch.number == 0 {
+pub(super) fn badge(scene: &ShownScene, epoch: Epoch) -> String {
+    if scene.spec.hides_epochs || epoch.number == 0 {
         return String::new();
     }
     let proposer = epoch.proposer.and_then(|place| scene.nodes.get(usize::from(place)));
@@ -30,7 +31,7 @@ pub(super) fn falsehood(message: &MessageScene) -> String {
 }
 
 /// The line below the name on a card: "T2 · no match at 7", or for a lie "x←9, not x←1".
-pub(super) fn line(scene: &Scene, message: &MessageScene, has_badge: bool) -> String {
+pub(super) fn line(scene: &ShownScene, message: &MessageScene, has_badge: bool) -> String {
     if let Some(lie) = message.falsified.first() {
         return tr!("{told}, not {honest}", told = lie.told, honest = lie.honest);
     }
@@ -47,7 +48,7 @@ pub(super) fn line(scene: &Scene, message: &MessageScene, has_badge: bool) -> St
 
 /// The accessible name of a shape that stands for these messages. The visible words come first,
 /// because speech control matches them.
-pub(super) fn describe(scene: &Scene, shape: &Shape, messages: &[&Shown]) -> String {
+pub(super) fn describe(scene: &ShownScene, shape: &Shape, messages: &[&Shown]) -> String {
     let words = |Shown { message, trip, .. }: &&Shown| {
         let from = scene.name_of(&message.from);
         let way = tr!("from {from} to {to}", from, to = scene.name_of(&message.to));

@@ -3,8 +3,8 @@
 use super::ring_walls::RingWalls;
 use crate::picture::parts::layout::{Beside, Bounds, Layout, Rows, count, length, tenths};
 use crate::picture::parts::table::{self, Tally};
+use crate::picture::shown::ShownScene;
 use crate::picture::{Frame, Point};
-use crate::scene::Scene;
 use crate::scene::partition::Side;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::profile::LabPicture;
@@ -121,7 +121,7 @@ impl Areas {
     }
 
     /// The labels on the walls, and those that stand above the nodes of their sides.
-    pub(crate) fn titles(&self, scene: &Scene) -> impl Iterator<Item = Bounds> {
+    pub(crate) fn titles(&self, scene: &ShownScene) -> impl Iterator<Item = Bounds> {
         let labeled = if self.has_wide_walls { &self.walls[..] } else { &[] };
         let on_walls = labeled.iter().map(|(from, to)| super::wall_title(*from, *to));
         let on_sides =
@@ -218,7 +218,11 @@ pub(crate) fn sort_rows(sides: &[Side], rows: &mut Rows) {
 
 /// Lays out a stage that has no room for bands. The members of each role swap places so that each side gets one area,
 /// except in the columns of Basic Paxos, where a wall fits between any two nodes. A legend below the picture labels the sides.
-pub(crate) fn grouped(scene: &Scene, frame: Frame, lay_out: &dyn Fn(Frame) -> Layout) -> Layout {
+pub(crate) fn grouped(
+    scene: &ShownScene,
+    frame: Frame,
+    lay_out: &dyn Fn(Frame) -> Layout,
+) -> Layout {
     let sides = scene.sides();
     if sides.is_empty() {
         return lay_out(frame);

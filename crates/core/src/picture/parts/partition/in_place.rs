@@ -7,8 +7,8 @@ use crate::picture::parts::font::Font;
 use crate::picture::parts::free_space::FreeSpace;
 use crate::picture::parts::layout::{Beside, Bounds, Layout, count};
 use crate::picture::parts::node;
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Point, Shape};
-use crate::scene::Scene;
 use crate::scene::partition::Side;
 
 /// The height of a line of a label, its baseline, and the space around a label's lines.
@@ -57,7 +57,7 @@ pub(in crate::picture) fn in_place(sides: &[Side], mut layout: Layout) -> Option
 
 /// Labels each side on a plate that is shaded like its rows. A crowded side gets only its verdict. If it has no room
 /// even for that, its label names its nodes and stands elsewhere.
-pub(super) fn labels(scene: &Scene, layout: &Layout) -> Vec<(Bounds, Vec<Shape>)> {
+pub(super) fn labels(scene: &ShownScene, layout: &Layout) -> Vec<(Bounds, Vec<Shape>)> {
     let mut room = FreeSpace::new(layout.rows.table.network);
     room.take(layout.docks.rooms().chain(layout.partition.wall_bounds()));
     room.take(layout.clients.iter().flatten().map(|spot| spot.with_spare()));
@@ -80,7 +80,7 @@ pub(super) fn labels(scene: &Scene, layout: &Layout) -> Vec<(Bounds, Vec<Shape>)
 
 /// Takes the free place for these lines that is closest to the middle of their side, and lies on no link.
 fn claim(
-    scene: &Scene,
+    scene: &ShownScene,
     layout: &Layout,
     side: &Side,
     (lines, must_be_near): (&[String], bool),

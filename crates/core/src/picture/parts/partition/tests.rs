@@ -5,6 +5,7 @@ use crate::picture::layouts::{stage, timeline};
 use crate::picture::parts::layout::Beside;
 use crate::picture::parts::viewpoint::{Seen, StageParams};
 use crate::picture::test_support::{check_inside, check_keys};
+use crate::scene::Scene;
 use crate::session::Session;
 use crate::session::opening::open::open_within;
 
@@ -86,7 +87,7 @@ const CASES: &[(&str, &[&str])] = &[
 #[test]
 fn each_side_is_labeled_with_the_quorum_of_its_protocol() {
     for (lines, expected) in CASES {
-        let scene = session(lines).scene();
+        let scene = session(lines).shown_scene();
         let labels: Vec<String> = scene.sides().iter().map(|it| named_label(&scene, it)).collect();
         assert_eq!(labels, *expected, "{lines}");
     }
@@ -98,15 +99,15 @@ fn joint_consensus_needs_a_majority_of_both_configurations() {
         session("cluster raft 3; timeout A; ELECT; run 50ms; reconfigure A B C D E; run 900ms");
     let (step, _) = **session.members().iter().find(|(_, it)| it.is_joint()).expect("C_old,new");
     session.seek(step);
-    let mut scene = session.scene();
-    scene.cuts = (0..2).flat_map(|a| (2..5).flat_map(move |b| [(a, b), (b, a)])).collect();
+    let cuts = (0..2).flat_map(|a| (2..5).flat_map(move |b| [(a, b), (b, a)])).collect();
+    let scene = ShownScene::of(Scene { cuts, ..session.scene() });
     assert_eq!(label(&scene, &scene.sides()[0]), "No quorum, 2 of 3 old, 2 of 5 new");
 }
 
 #[test]
 fn every_regrouped_member_is_inside_an_area_of_its_own_side_and_no_link_crosses_the_wall() {
     for (lines, _) in CASES.iter().filter(|(_, labels)| !labels.is_empty()) {
-        let scene = session(lines).scene();
+        let scene = session(lines).shown_scene();
         let stage = stage::of(&scene);
         for frame in FRAMES {
             for beside in [Beside::All, Beside::Logs, Beside::Nothing] {
@@ -153,7 +154,7 @@ const NEIGHBORS: [(&str, &str); 8] = [
 fn a_wall_between_neighbors_moves_no_node_and_no_row() {
     for (cluster, partition) in NEIGHBORS {
         let scenes = [session(cluster), session(&format!("{cluster}; {partition}"))];
-        let scenes = scenes.map(|session| session.scene());
+        let scenes = scenes.map(|session| session.shown_scene());
         // The frames that are both narrow and low have no room for a wall.
         for frame in
             FRAMES.into_iter().filter(|frame| !frame.is_narrow() || frame.height > frame.width)
@@ -182,7 +183,7 @@ fn a_lab_labels_every_side_that_stays_in_place() {
     let pairs = ["A B | C D E", "B C | D E A", "C D | E A B", "D E | A B C", "E A | B C D"];
     let lone = ["A", "B", "C", "D", "E"].map(|node| format!("isolate {node}"));
     for partition in pairs.map(|sides| format!("partition {sides}")).iter().chain(&lone) {
-        let scene = session(&format!("{written}; {partition}")).scene();
+        let scene = session(&format!("{written}; {partition}")).shown_scene();
         for frame in [Frame { width: 1_366, height: 438 }, FRAMES[0], FRAMES[4]] {
             let layout = (stage::of(&scene).layout)(&scene, frame, Beside::All);
             assert_eq!(in_place::labels(&scene, &layout).len(), 2, "{partition} in {frame:?}");
@@ -193,7 +194,7 @@ fn a_lab_labels_every_side_that_stays_in_place() {
 #[test]
 fn an_isolated_acceptor_keeps_its_place_in_the_column() {
     for acceptor in ["A1", "A2", "A3"] {
-        let scene = session(&format!("cluster paxos 3; isolate {acceptor}")).scene();
+        let scene = session(&format!("cluster paxos 3; isolate {acceptor}")).shown_scene();
         let layout = (stage::of(&scene).layout)(&scene, FRAMES[6], Beside::All);
         let nodes = scene.nodes.iter().zip(&layout.places);
         let column = nodes.filter(|(node, _)| node.name.starts_with('A')).map(|(_, at)| at.y.0);
@@ -203,7 +204,7 @@ fn an_isolated_acceptor_keeps_its_place_in_the_column() {
 
 #[test]
 fn a_log_moves_with_its_node_if_the_sides_interleave() {
-    let scene = session(CASES[0].0).scene();
+    let scene = session(CASES[0].0).shown_scene();
     for frame in FRAMES {
         let layout = (stage::of(&scene).layout)(&scene, frame, Beside::All);
         let rows: Vec<i32> = (0..5).map(|node| layout.rows.middle(node)).collect();
@@ -224,7 +225,8 @@ fn the_timeline_shades_only_the_steps_of_this_branch_in_which_a_link_is_cut() {
     let sides: Vec<_> = changes.iter().map(|(step, sides)| (*step, sides.len())).collect();
     assert_eq!(sides, [(1, 2), (2, 1), (3, 0), (5, 2)]);
     for width in [390, 1_366] {
-        let drawn = timeline::of(&session, &session.scene(), &session.branches(), true, width);
+        let drawn =
+            timeline::of(&session, &session.shown_scene(), &session.branches(), true, width);
         assert_eq!(drawn.shapes.iter().filter(|shape| shape.class == "outage").count(), 3);
     }
 }

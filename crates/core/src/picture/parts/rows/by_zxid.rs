@@ -3,8 +3,10 @@
 
 use super::columns::SHOWN;
 use super::{buffered, cell_of, log};
+use crate::picture::shown::ShownScene;
 use crate::scene::consequences::Mark;
 use crate::scene::decided::cell_at;
+use crate::scene::extras::Extras;
 use crate::scene::{NodeScene, Scene};
 use quorarium_engine::protocol::command::Origin;
 use quorarium_engine::protocol::inspect::{LogCell, NodeView};
@@ -28,7 +30,7 @@ struct Zxids(Vec<Origin>);
 
 impl Zxids {
     /// The zxids of a scene, if two of them have the same index and every log is in their order.
-    fn of(scene: &Scene) -> Option<Zxids> {
+    fn of(scene: &ShownScene) -> Option<Zxids> {
         let all = || scene.nodes.iter().flat_map(cells);
         let has_rival = |cell: &LogCell| {
             let mut others = scene.nodes.iter().filter_map(|node| cell_of(node, cell.index));
@@ -81,16 +83,18 @@ impl Zxids {
 
 /// A copy of the scene in which every index is the number of a zxid's column. It is `None` if the
 /// real indexes already keep the zxids apart.
-pub fn spread(scene: &Scene) -> Option<Scene> {
+pub fn spread(scene: &ShownScene) -> Option<ShownScene> {
     if !scene.extras.has_zxids || !scene.extras.window.is_whole() {
         return None;
     }
     let zxids = Zxids::of(scene)?;
 
-    let mut spread = scene.clone();
-    spread.nodes = scene.nodes.iter().map(|node| zxids.spread_node(node)).collect();
-    spread.extras.decided = zxids.spread(scene.extras.decided.iter());
-    sort_by_number(&mut spread.extras.decided, |it| it.index);
+    let nodes = scene.nodes.iter().map(|node| zxids.spread_node(node)).collect();
+    let mut decided = zxids.spread(scene.extras.decided.iter());
+    sort_by_number(&mut decided, |it| it.index);
+    let extras = Extras { decided, ..scene.extras.clone() };
+    let facts = Rc::new(Scene { nodes, extras, ..Scene::clone(scene) });
+    let mut spread = ShownScene { facts, ..scene.clone() };
 
     // A lost transaction stands after the last one that its node has kept.
     for mark in &mut spread.consequences.marks {

@@ -6,9 +6,10 @@ use crate::picture::parts::layout::{Layout, count};
 use crate::picture::parts::node::shortened;
 use crate::picture::parts::target::Target;
 use crate::picture::parts::values;
+use crate::picture::shown::ShownScene;
+use crate::scene::NodeScene;
 use crate::scene::consequences::Mark;
 use crate::scene::decided::cell_at;
-use crate::scene::{NodeScene, Scene};
 use quorarium_engine::protocol::command::written;
 use quorarium_engine::protocol::inspect::LogCell;
 use quorarium_engine::protocol::sort::sort_by_number;
@@ -72,9 +73,9 @@ pub(super) struct Column {
 
 impl CellStyle {
     /// The fonts that the rows have room for, from the largest to the smallest.
-    fn all(scene: &Scene, layout: &Layout) -> Vec<CellStyle> {
+    fn all(scene: &ShownScene, layout: &Layout) -> Vec<CellStyle> {
         let rows = layout.rows;
-        let is_on_slide = scene.extras.is_on_slide;
+        let is_on_slide = scene.spec.is_on_slide;
         let has_labels = scene.has_log
             && rows.has_term_labels()
             && !is_on_slide
@@ -111,8 +112,8 @@ impl CellStyle {
     }
 
     /// The command that an entry shows.
-    pub fn command_of(self, scene: &Scene, cell: &LogCell) -> String {
-        written(if self.has_commands && !scene.extras.omits.commands { &cell.label } else { "" })
+    pub fn command_of(self, scene: &ShownScene, cell: &LogCell) -> String {
+        written(if self.has_commands && !scene.spec.hides_commands { &cell.label } else { "" })
     }
 
     pub fn is_on_slide(self) -> bool {
@@ -138,7 +139,7 @@ impl CellStyle {
 
 /// A column for every index, in the largest font in which they all fit, if there is one.
 pub(super) fn unfolded(
-    scene: &Scene,
+    scene: &ShownScene,
     layout: &Layout,
     right: i32,
 ) -> Option<(CellStyle, Vec<Column>)> {
@@ -154,7 +155,7 @@ pub(super) fn unfolded(
 /// The font and the columns of all logs, between the left edge of the logs and `right`. The font is
 /// the largest in which no entry has to be folded.
 pub(super) fn of(
-    scene: &Scene,
+    scene: &ShownScene,
     layout: &Layout,
     right: i32,
     selected: Option<Target>,
@@ -180,22 +181,22 @@ pub(super) fn of(
 }
 
 /// The last entry of each log.
-fn last_entries(scene: &Scene) -> impl Iterator<Item = &LogCell> {
+fn last_entries(scene: &ShownScene) -> impl Iterator<Item = &LogCell> {
     scene.nodes.iter().filter_map(|node| log(node).last())
 }
 
-fn shows_ends(scene: &Scene, columns: &[Column]) -> bool {
+fn shows_ends(scene: &ShownScene, columns: &[Column]) -> bool {
     last_entries(scene).all(|cell| columns.iter().any(|it| !it.is_folded && it.first == cell.index))
 }
 
-fn end_in_different_terms(scene: &Scene) -> bool {
+fn end_in_different_terms(scene: &ShownScene) -> bool {
     let mut pairs = last_entries(scene).zip(last_entries(scene).skip(1));
     scene.has_log && pairs.any(|(one, next)| one.epoch != next.epoch)
 }
 
 /// The room for the columns, and what they hold.
 struct Plan<'a> {
-    scene: &'a Scene,
+    scene: &'a ShownScene,
     font: CellStyle,
     left: i32,
     right: i32,
@@ -209,7 +210,7 @@ struct Plan<'a> {
 type Shown = (u64, [i32; 2]);
 
 impl<'a> Plan<'a> {
-    fn new(scene: &'a Scene, layout: &Layout, right: i32, font: CellStyle) -> Plan<'a> {
+    fn new(scene: &'a ShownScene, layout: &Layout, right: i32, font: CellStyle) -> Plan<'a> {
         let left = layout.rows.log.0;
         let has_spare = scene.leadership.pointers.is_some() && right - left >= 2_400;
         let right = right - if has_spare { SPARE } else { 0 };
@@ -372,7 +373,7 @@ impl<'a> Plan<'a> {
 }
 
 /// The indexes that are shown before all others, the most important first.
-fn that_matter(scene: &Scene, selected: Option<Target>) -> impl Iterator<Item = u64> {
+fn that_matter(scene: &ShownScene, selected: Option<Target>) -> impl Iterator<Item = u64> {
     let selected = match selected {
         Some(Target::Cell(_, index)) => Some(index),
         _ => None,
@@ -382,7 +383,7 @@ fn that_matter(scene: &Scene, selected: Option<Target>) -> impl Iterator<Item = 
         Mark::Entry { index, .. } => Some(*index),
         Mark::Tag { .. } => None,
     });
-    let named = [selected, scene.extras.index, counted].into_iter().flatten();
+    let named = [selected, scene.index, counted].into_iter().flatten();
 
     // The longest log and the shortest say most about a repair.
     let mut ends: Vec<u64> = last_entries(scene).map(|cell| cell.index).collect();
@@ -395,7 +396,7 @@ fn that_matter(scene: &Scene, selected: Option<Target>) -> impl Iterator<Item = 
 }
 
 /// The first index at which a log has another entry than the longest log.
-fn divergence(scene: &Scene) -> Option<u64> {
+fn divergence(scene: &ShownScene) -> Option<u64> {
     let longest = log(scene.nodes.iter().max_by_key(|node| end(node))?);
     let firsts = scene.nodes.iter().filter_map(|node| {
         let mut cells = log(node).iter();

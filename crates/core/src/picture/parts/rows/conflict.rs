@@ -1,14 +1,14 @@
 //! Finds the entries that break an invariant, because the logs disagree about them.
 
 use super::cell_of;
-use crate::scene::Scene;
+use crate::picture::shown::ShownScene;
 use crate::scene::decided::cell_at;
 use quorarium_engine::protocol::inspect::LogCell;
 
 /// True if an invariant is violated, and this entry contradicts another one that at least as many
 /// logs have. Two entries at an index contradict each other if they are of the same term, or if
 /// both have been committed.
-pub(super) fn is_in_conflict(scene: &Scene, cell: &LogCell) -> bool {
+pub(super) fn is_in_conflict(scene: &ShownScene, cell: &LogCell) -> bool {
     if scene.broken.is_empty() || !scene.has_log {
         return false;
     }

@@ -6,10 +6,11 @@ use super::{covered, end};
 use crate::picture::parts::font::Font;
 use crate::picture::parts::node::shortened;
 use crate::picture::parts::target::Target;
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Form, Length, Point, Shape};
+use crate::scene::NodeScene;
 use crate::scene::consequences::Mark;
 use crate::scene::decided::cell_at;
-use crate::scene::{NodeScene, Scene};
 use quorarium_engine::protocol::command::written;
 use quorarium_engine::protocol::inspect::LogCell;
 use quorarium_engine::translation::{lookup, tr};
@@ -74,7 +75,7 @@ impl Slot {
     /// command. An entry without a command shows only its number.
     pub fn entry(
         self,
-        scene: &Scene,
+        scene: &ShownScene,
         (place, index): (usize, u64),
         cell: &LogCell,
         is_new: bool,
@@ -145,7 +146,7 @@ impl Slot {
     }
 
     /// Draws an overwritten entry struck through. Its word stands above it, if it is given a height.
-    pub fn struck(self, scene: &Scene, mark: &Mark, word: Option<i32>) -> Option<Shape> {
+    pub fn struck(self, scene: &ShownScene, mark: &Mark, word: Option<i32>) -> Option<Shape> {
         let Mark::Entry { node, index, epoch, command, label } = mark else { return None };
         let Slot { column: Column { width, .. }, height, .. } = self;
         let was_decided = cell_at(&scene.extras.decided, *index).is_some_and(|it| {
@@ -182,7 +183,7 @@ pub(super) fn snapshot_name(node: &NodeScene) -> &'static str {
 }
 
 /// The label above the entry at which a term begins, such as "T2". A ballot or a zxid has no letter.
-pub(super) fn term_label(scene: &Scene, cell: &LogCell, column: Column) -> Shape {
+pub(super) fn term_label(scene: &ShownScene, cell: &LogCell, column: Column) -> Shape {
     let is_plain = cell.number == cell.epoch.number.to_string();
     let letter = if is_plain { scene.vocabulary.letter } else { "" };
     let label = Font::CODE.fit(&format!("{letter}{}", cell.number), column.width);

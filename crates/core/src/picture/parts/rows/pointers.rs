@@ -5,8 +5,9 @@ use super::{Logs, end};
 use crate::picture::parts::font::Font;
 use crate::picture::parts::node::epoch;
 use crate::picture::parts::target::Target;
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Form, Length, Point, Shape};
-use crate::scene::{NodeScene, Scene};
+use crate::scene::NodeScene;
 use quorarium_engine::protocol::value::Value;
 
 /// The distance from a mark to its words.
@@ -42,7 +43,7 @@ impl Pointer {
 
 /// The names and the values of the pointers that a leader keeps for a node. Of several leaders, it
 /// is the one whose term the node is in.
-pub(super) fn of(scene: &Scene, node: &NodeScene) -> Option<[(&'static str, u64); 2]> {
+pub(super) fn of(scene: &ShownScene, node: &NodeScene) -> Option<[(&'static str, u64); 2]> {
     let names = scene.leadership.pointers.filter(|_| !node.leads())?;
     let leaders = scene.nodes.iter().filter(|it| it.leads());
     let leader = leaders.max_by_key(|it| (epoch(it) == epoch(node), epoch(it)))?;
@@ -81,7 +82,7 @@ impl Logs<'_> {
         let node = &self.scene.nodes[place];
         let is_leader = |place: usize| self.scene.nodes.get(place).is_some_and(NodeScene::leads);
         let is_asked = matches!(self.seen.selected, Some(Target::Node(place) | Target::Variable(place, _)) if is_leader(place));
-        let is_wanted = is_asked || !self.scene.extras.is_lean;
+        let is_wanted = is_asked || !self.scene.spec.is_lean;
         if !is_wanted || self.columns.is_empty() || !self.is_line_below_free(place) {
             return None;
         }

@@ -77,15 +77,15 @@ impl Trip {
 
     /// The messages of a scene at a simulated time. At the scene's own time, they are at their waiting
     /// places. Later, as on the even clock of a comparison, they are as far as that time has taken them.
-    pub(crate) fn at_rest(scene: &Scene, clock: Micros) -> Vec<Trip> {
+    /// `next` has the numbers of those that a key moment has sent, which wait at their sender.
+    pub(crate) fn at_rest(scene: &Scene, next: &[u64], clock: Micros) -> Vec<Trip> {
         let at_rest = |message: &MessageScene| {
             let is_moving = clock > scene.now && !scene.network_manual && !message.is_held;
             let whole = u128::from(message.due.saturating_sub(message.sent).0.max(1));
             let done = u128::from(clock.saturating_sub(message.sent).0).min(whole);
             let progress =
                 if is_moving { (done * u128::from(WHOLE) / whole) as u64 } else { WAITING };
-            let is_next = scene.moment.as_ref().is_some_and(|it| it.next.contains(&message.number));
-            let is_docked = is_next && !is_moving && !scene.network_manual;
+            let is_docked = next.contains(&message.number) && !is_moving && !scene.network_manual;
             Trip { progress, is_docked, has_started: true, ..Trip::new(message.clone(), false) }
         };
         scene.messages.iter().map(at_rest).collect()

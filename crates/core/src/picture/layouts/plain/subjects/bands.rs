@@ -6,9 +6,10 @@ use super::chips::{self, SPACE};
 use super::{Layers, is_upright, replace_logs, signs};
 use crate::picture::parts::layout::{Bounds, count};
 use crate::picture::parts::links;
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Point, Shape};
 use crate::scenario::picture_parts::PicturePart;
-use crate::scene::{MessageEnd, MessageScene, Scene};
+use crate::scene::{MessageEnd, MessageScene};
 use crate::session::Session;
 use quorarium_engine::protocol::cluster::NodeSet;
 use quorarium_engine::protocol::quorum_sizes::QuorumKind;
@@ -158,7 +159,7 @@ impl Band {
 }
 
 /// True if no running servers that reach each other are a quorum. An open question may be about exactly that.
-fn lacks_quorum(scene: &Scene) -> bool {
+fn lacks_quorum(scene: &ShownScene) -> bool {
     let running = scene.nodes_where(|node| node.program.is_none() && node.up && !node.paused);
     let has_quorum = match &scene.sides()[..] {
         [] => scene.has_quorum(QuorumKind::Commit, running, &scene.voters_known_to(running)),
@@ -168,8 +169,8 @@ fn lacks_quorum(scene: &Scene) -> bool {
 }
 
 /// Prepares a scene for bands, whose servers are too small for timers and numbers, and whose shelves show the consequences.
-pub(super) fn prepare(scene: &mut Scene, session: &Session) {
-    scene.extras.settings.parts.set(PicturePart::Consequences, false);
+pub(super) fn prepare(scene: &mut ShownScene, session: &Session) {
+    scene.spec.parts.set(PicturePart::Consequences, false);
     for part in [
         PicturePart::Timers,
         PicturePart::Terms,
@@ -177,8 +178,8 @@ pub(super) fn prepare(scene: &mut Scene, session: &Session) {
         PicturePart::Count,
         PicturePart::Card,
     ] {
-        scene.extras.settings.parts.set(part, false);
-        scene.extras.settings.reserved.parts.set(part, false);
+        scene.spec.parts.set(part, false);
+        scene.spec.reserved.parts.set(part, false);
     }
     replace_logs(scene, session);
 }
@@ -202,7 +203,7 @@ pub(super) fn place_servers(plan: &mut Plan, band: &Band) {
 }
 
 /// The servers that are cut off from the largest side of a partition.
-fn cut_off(scene: &Scene) -> NodeSet {
+fn cut_off(scene: &ShownScene) -> NodeSet {
     let sides = scene.sides();
     let largest = sides.iter().rev().map(|side| side.nodes).max_by_key(|nodes| nodes.len());
     let all = sides.iter().flat_map(|side| side.nodes.iter());

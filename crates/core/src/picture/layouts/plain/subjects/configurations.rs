@@ -12,10 +12,11 @@ use crate::picture::marks::quorum;
 use crate::picture::parts::layout::{Bounds, along, count};
 use crate::picture::parts::node;
 use crate::picture::parts::sign::{self, Sign};
+use crate::picture::shown::ShownScene;
+use crate::picture::shown::configurations::Outline;
 use crate::picture::{Anchor, Form, Point, Shape};
 use crate::scenario::picture_parts::PicturePart;
-use crate::scene::configurations::Outline;
-use crate::scene::{MessageEnd, MessageScene, Scene};
+use crate::scene::{MessageEnd, MessageScene};
 use crate::session::Session;
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::headline::in_words;
@@ -35,11 +36,11 @@ pub(super) static CONFIGURATIONS: SubjectPainter = SubjectPainter {
 };
 
 /// The outlines have the counts, so the picture needs no tally. An open question may be about those counts.
-fn prepare(scene: &mut Scene, session: &Session) {
-    scene.extras.settings.parts.set(PicturePart::Count, false);
-    scene.extras.settings.reserved.parts.set(PicturePart::Count, false);
-    scene.extras.hides_count |= !scene.shows(PicturePart::Answers);
-    scene.extras.settings.reserved.include_voters(session);
+fn prepare(scene: &mut ShownScene, session: &Session) {
+    scene.spec.parts.set(PicturePart::Count, false);
+    scene.spec.reserved.parts.set(PicturePart::Count, false);
+    scene.hides_count |= !scene.shows(PicturePart::Answers);
+    scene.spec.reserved.include_voters(session);
     replace_logs(scene, session);
 }
 
@@ -96,7 +97,7 @@ fn draw(plan: &mut Plan, _: Micros) -> Layers {
         let class = format!("configuration {color}{stroke}");
         layers.back.push(Shape::new(format!("outline{index}"), class, Point::default(), form));
 
-        if is_split || scene.extras.has_outlines {
+        if is_split || scene.spec.has_outlines {
             layers.back.extend(majority(plan, outline, index));
         }
         layers.front.push(label(plan, outline, index, tab));
@@ -110,11 +111,11 @@ fn draw(plan: &mut Plan, _: Micros) -> Layers {
 }
 
 /// An outline takes its user's color once it has a majority.
-fn color(scene: &Scene, outline: &Outline) -> String {
+fn color(scene: &ShownScene, outline: &Outline) -> String {
     if outline.has_quorum() { users_color(scene, outline) } else { "t0".to_string() }
 }
 
-fn users_color(scene: &Scene, outline: &Outline) -> String {
+fn users_color(scene: &ShownScene, outline: &Outline) -> String {
     hue(scene, node::epoch(&scene.nodes[outline.user.index()]))
 }
 
@@ -147,7 +148,7 @@ fn details(plan: &Plan, outline: &Outline) -> Vec<String> {
         members.is_some_and(|own| own.voters() == outline.voters)
     }) & outline.voters;
     let is_named = users.iter().all(|user| outline.title.ends_with(plan.name(user.index())));
-    match scene.extras.hides_count || is_named || users == outline.voters {
+    match scene.hides_count || is_named || users == outline.voters {
         true => Vec::new(),
         false => vec![tr!("used by {nodes}", nodes = names(plan, users))],
     }

@@ -17,9 +17,9 @@ use super::{
     take_area,
 };
 use crate::picture::parts::layout::{Bounds, count};
+use crate::picture::shown::contents::Caller;
 use crate::picture::{Anchor, Point, Shape};
 use crate::scenario::picture_parts::PicturePart;
-use crate::scene::plain_contents::Caller;
 use crate::scene::{MessageEnd, MessageScene};
 use crate::services::recipe::Lock;
 use crate::services::recipe::view::Column;

@@ -9,10 +9,11 @@ use super::people::node_of;
 use super::{Layers, SubjectPainter, area, connect, etcd_view, is_upright, take_area, terminal};
 use crate::picture::parts::layout::{Bounds, count};
 use crate::picture::parts::target::Target;
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Form, Length, Point, Shape};
 use crate::scenario::picture_parts::PicturePart;
+use crate::scene::NodeScene;
 use crate::scene::decided::cell_at;
-use crate::scene::{NodeScene, Scene};
 use crate::services::etcd::kubernetes::object::{Kind, Object, ObjectWrite};
 use crate::services::etcd::kubernetes::status::ClusterStatus;
 use crate::services::etcd::kubernetes::{API_SERVER, CONTROLLERS, KUBECTL, KUBELET, SCHEDULER};
@@ -34,7 +35,7 @@ pub(super) static MACHINES: SubjectPainter = SubjectPainter {
 /// Where a component's line has its scissors, in thousandths.
 const SCISSORS_AT: i32 = 500;
 
-fn prepare(scene: &mut Scene, session: &Session) {
+fn prepare(scene: &mut ShownScene, session: &Session) {
     bands::prepare(scene, session);
     let connections = etcd_view(scene).map(|view| view.connections.clone());
     for (program, server) in connections.unwrap_or_default() {
@@ -172,7 +173,7 @@ fn draw(plan: &mut Plan, _: Micros) -> Layers {
 }
 
 /// The latest write to a Deployment that some member has in its log, but that is not committed.
-fn pending_write(scene: &Scene) -> Option<&LogCell> {
+fn pending_write(scene: &ShownScene) -> Option<&LogCell> {
     let is_pending = |cell: &&LogCell| {
         ObjectWrite::of(cell).is_some_and(|write| write.kind == Kind::Deployment)
             && !scene.is_decided(cell)

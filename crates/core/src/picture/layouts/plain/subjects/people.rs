@@ -6,9 +6,10 @@ use super::chips;
 use crate::picture::parts::layout::{Bounds, count};
 use crate::picture::parts::node;
 use crate::picture::parts::target::Target;
+use crate::picture::shown::ShownScene;
+use crate::picture::shown::contents::Caller;
 use crate::picture::{Anchor, Point, Shape};
-use crate::scene::plain_contents::Caller;
-use crate::scene::{MessageEnd, Scene};
+use crate::scene::MessageEnd;
 use crate::services::recipe::resource;
 use quorarium_engine::translation::tr;
 
@@ -34,7 +35,7 @@ pub(super) fn node_of(caller: &Caller) -> usize {
 }
 
 /// True for the resource behind a lock, which runs a program as the clients do.
-pub(super) fn is_resource(scene: &Scene, caller: &Caller) -> bool {
+pub(super) fn is_resource(scene: &ShownScene, caller: &Caller) -> bool {
     scene.name_of(&caller.end) == resource::NAME
 }
 
@@ -47,12 +48,12 @@ pub(super) fn events(count: usize) -> Option<String> {
     }
 }
 
-pub(super) fn is_stopped(scene: &Scene, caller: &Caller) -> bool {
+pub(super) fn is_stopped(scene: &ShownScene, caller: &Caller) -> bool {
     scene.nodes.get(node_of(caller)).is_some_and(|node| !node.up || node.paused)
 }
 
 /// A client's last command with its result, and shorter forms of that.
-pub(super) fn result(scene: &Scene, caller: &Caller) -> Vec<String> {
+pub(super) fn result(scene: &ShownScene, caller: &Caller) -> Vec<String> {
     let first_word = |text: &str| text.split(' ').next().unwrap_or_default().to_string();
     let Caller { command, outcome, .. } = caller;
     let verb = first_word(command);

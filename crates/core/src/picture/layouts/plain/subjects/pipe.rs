@@ -8,9 +8,9 @@ use super::squares::{Block, END, Scale, Track};
 use super::{Layers, SubjectPainter, area, bands, is_upright, take_area};
 use crate::picture::parts::layout::{Bounds, count};
 use crate::picture::parts::links;
+use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Point, Shape};
 use crate::scenario::picture_parts::PicturePart;
-use crate::scene::Scene;
 use crate::scene::flow::{Batch, Flow, writes};
 use crate::session::Session;
 use quorarium_engine::protocol::time::Micros;
@@ -32,9 +32,9 @@ const ABREAST: i32 = 5;
 /// Where a lane has the arrows that show its direction, in thousandths.
 const ARROWS: [i32; 3] = [200, 500, 800];
 
-fn prepare(scene: &mut Scene, session: &Session) {
+fn prepare(scene: &mut ShownScene, session: &Session) {
     bands::prepare(scene, session);
-    scene.extras.contents.flow = Flow::of(scene, session.world());
+    scene.contents.flow = Flow::of(scene, session.world());
 }
 
 /// A track, and the place of the words that count its writes.

@@ -5,10 +5,10 @@ use crate::picture::layouts::stage;
 
 /// The whole picture at the end of a scenario, on the stage of its protocol.
 fn drawn(lines: &str, frame: Frame) -> Drawn {
-    draw(&session(lines).scene(), frame)
+    draw(&session(lines).shown_scene(), frame)
 }
 
-fn draw(scene: &Scene, frame: Frame) -> Drawn {
+fn draw(scene: &ShownScene, frame: Frame) -> Drawn {
     let look = StageParams { frame, clock: scene.now, selected: None, beside: Beside::All };
     Drawn::flat(stage::of(scene).picture(scene, Seen::default(), look))
 }
@@ -98,8 +98,8 @@ fn an_entry_that_a_forced_cluster_discards_stays_committed_on_the_other_disks() 
 
 #[test]
 fn a_phone_shows_the_whole_booking_in_a_message() {
-    let mut scene = session("cluster register 3; seed 3; request seat=ann to A").scene();
-    (scene.count, scene.extras.omits.epochs) = (None, true);
+    let mut scene = session("cluster register 3; seed 3; request seat=ann to A").shown_scene();
+    (scene.count, scene.spec.hides_epochs) = (None, true);
     let text = draw(&scene, Frame { width: 390, height: 290 }).text();
     // One copy is in A's row, two are in flight, and one is on their card.
     assert_eq!(text.matches("seat←ann|").count(), 4, "{text}");
@@ -111,7 +111,7 @@ fn a_zookeeper_clients_line_leads_to_its_own_server() {
         "cluster zookeeper 3; run until leader != none; run 50ms; \
         request create /x 1 to C; run 50ms; request get /x as c2 to A; run 50ms",
     )
-    .scene();
+    .shown_scene();
     let layout = (stage::of(&scene).layout)(&scene, LAB, Beside::All);
     let lines = layout.links.iter().filter(|(_, client)| scene.nodes[*client].program.is_some());
     let ends = lines.map(|&(server, client)| [client, server].map(|it| &*scene.nodes[it].name));

@@ -23,13 +23,13 @@ const REJOINED: &str = "restart C; deliver C->* Notification all; deliver *->C N
 /// The leader keeps only its last transaction for its followers.
 const FORGETFUL: &str = "set committed-log 1; set disk-log off";
 
-fn scene(options: &str, moves: &[&str]) -> Scene {
+fn scene(options: &str, moves: &[&str]) -> ShownScene {
     let moves = moves.join("; ");
     session(&format!("cluster zab 3; seed 1; set mode zookeeper; {options}; {STARTED}; {moves}"))
-        .scene()
+        .shown_scene()
 }
 
-fn messages(scene: &Scene) -> String {
+fn messages(scene: &ShownScene) -> String {
     let look = StageParams { frame: LAB, clock: scene.now, selected: None, beside: Beside::All };
     let mut shapes = stage::of(scene).shapes(scene, look);
     shapes.retain(|it| it.has_class("msg") || it.has_class("docked"));
@@ -45,7 +45,7 @@ fn a_snapshot_is_not_drawn_as_entries() {
         [("deliver C->A SNAP", "not loaded yet"), ("settle", "x = 1, y = 2, z = 3")]
     {
         let mut scene = scene(FORGETFUL, &[BEHIND, "deliver A->C", moves]);
-        scene.extras.values = Some(true);
+        scene.values = Some(true);
         let drawn = beside(&scene);
         let text = |key| Drawn::flat(vec![drawn.get(key).unwrap().clone()]).text();
         assert!(text("log-0").contains("snapshot up to 1.3|") && !text("log-0").contains('←'));

@@ -10,14 +10,14 @@ const TENTH: &str = "cluster raft 5; timeout B; run 10ms; request x=1; run 10ms;
     request y=6; run 10ms; timeout A; run 10ms; request x=7; run 10ms; network manual; request x=8; \
     deliver A->B; deliver A->C; deliver A->D; deliver B->A";
 
-fn row_text(scene: &Scene, frame: Frame, place: usize) -> String {
+fn row_text(scene: &ShownScene, frame: Frame, place: usize) -> String {
     let row = Drawn::of(scene, frame).get(&format!("log-{place}")).unwrap().clone();
     Drawn::flat(vec![row]).text()
 }
 
 #[test]
 fn the_tally_stays_at_the_deciding_number_and_highlights_the_deciding_rows() {
-    let after = |more: &str| beside(&session(&format!("{TENTH}{more}")).scene());
+    let after = |more: &str| beside(&session(&format!("{TENTH}{more}")).shown_scene());
     let running = after("");
     assert!(running.text().contains("A has counted|2 of 5|replicas of entry 10|"));
     assert_eq!([running.count("taken"), running.count("decisive")], [2, 0]);
@@ -42,7 +42,7 @@ fn the_tally_never_moves() {
         let mut places = Vec::new();
         for step in 0..=session.last_step() {
             session.seek(step);
-            let scene = session.scene();
+            let scene = session.shown_scene();
             let drawn = Drawn::of(&scene, frame);
             assert_eq!(drawn.get("tally").is_some(), scene.tallies().len() == 1, "step {step}");
             places.extend(drawn.get("threshold").map(|it| it.at));
@@ -54,7 +54,7 @@ fn the_tally_never_moves() {
 
 #[test]
 fn a_phone_has_the_tally_and_the_phase_in_one_line_above_the_logs() {
-    let drawn = Drawn::of(&session(&format!("{TENTH}; deliver C->A")).scene(), PHONE);
+    let drawn = Drawn::of(&session(&format!("{TENTH}; deliver C->A")).shown_scene(), PHONE);
     let height = |key: &str| drawn.get(key).unwrap().at.y.0;
     assert!((0..200).contains(&(height("checklist") - height("tally"))));
     assert!(height("checklist") < height("cell-0-10"));
@@ -63,7 +63,7 @@ fn a_phone_has_the_tally_and_the_phase_in_one_line_above_the_logs() {
 
 #[test]
 fn a_laptop_shows_ten_entries_with_a_label_where_each_term_begins() {
-    let scene = session(TENTH).scene();
+    let scene = session(TENTH).shown_scene();
     let drawn = Drawn::of(&scene, LAPTOP);
     assert!((1..=10).all(|index| drawn.get(&format!("cell-0-{index}")).is_some()));
     assert!(row_text(&scene, LAPTOP, 0).starts_with("A|T1|T2|"));
@@ -72,7 +72,7 @@ fn a_laptop_shows_ten_entries_with_a_label_where_each_term_begins() {
 
 #[test]
 fn the_leaders_pointers_stand_under_their_columns_or_show_their_numbers() {
-    let scene = session(TENTH).scene();
+    let scene = session(TENTH).shown_scene();
     for frame in [LAPTOP, EMBED, PHONE] {
         let drawn = Drawn::of(&scene, frame);
         let row = Drawn::flat(vec![drawn.get("log-2").unwrap().clone()]);
@@ -88,7 +88,8 @@ fn the_leaders_pointers_stand_under_their_columns_or_show_their_numbers() {
 #[test]
 fn a_short_log_shows_its_last_entry_beside_long_ones() {
     let writes = "request x=1; run 9ms; ".repeat(30);
-    let scene = session(&format!("cluster raft 5; WRITTEN; crash E; {writes}restart E")).scene();
+    let scene =
+        session(&format!("cluster raft 5; WRITTEN; crash E; {writes}restart E")).shown_scene();
     for frame in [LAPTOP, EMBED, PHONE] {
         let drawn = Drawn::of(&scene, frame);
         assert!(drawn.get("cell-4-2").and(drawn.get("cell-0-32")).is_some(), "{frame:?}");
@@ -97,14 +98,14 @@ fn a_short_log_shows_its_last_entry_beside_long_ones() {
 
 #[test]
 fn each_vote_is_written_in_its_voters_row() {
-    let scene = session(SPLIT).scene();
+    let scene = session(SPLIT).shown_scene();
     let rows = [0, 1, 2, 3].map(|place| row_text(&scene, LAPTOP, place));
     assert_eq!(rows, ["A|voted for A|", "B|", "C|voted for A|", "D|voted for E|"]);
 }
 
 #[test]
 fn the_word_overwritten_stands_above_the_column_of_its_entry() {
-    let drawn = Drawn::of(&session(OVERWRITTEN).scene(), LAPTOP);
+    let drawn = Drawn::of(&session(OVERWRITTEN).shown_scene(), LAPTOP);
     let word = drawn.0.iter().find(|it| it.class == "word").unwrap();
     assert_eq!(word.at.x, drawn.get("index3").unwrap().at.x);
     assert!(word.at.y < drawn.get("struck0").unwrap().at.y);
@@ -115,7 +116,7 @@ fn only_the_forged_entry_is_marked_at_a_violation() {
     let lie = "cluster raft 3; timeout A; run 20ms; network manual; byzantine A; request x=1; \
         change A->B AppendEntries command=x=9; deliver A->C";
     let marked = |lines: &str| {
-        let drawn = beside(&session(lines).scene());
+        let drawn = beside(&session(lines).shown_scene());
         Vec::from_iter(drawn.0.into_iter().filter(|it| it.has_class("conflict")).map(|it| it.key))
     };
     assert!(marked(lie).is_empty());
@@ -132,8 +133,8 @@ fn an_abridged_scene_has_few_entries_and_the_same_picture() {
         ));
         for step in session.last_step() - 20..=session.last_step() {
             session.seek(step);
-            let whole = session.scene();
-            let abridged = session.abridged_scene();
+            let whole = session.shown_scene();
+            let abridged = ShownScene::of(session.abridged_scene());
             assert_eq!(abridged.headline, whole.headline);
             assert!(abridged.extras.decided.len() < 100 && whole.extras.decided.len() > 250);
 
@@ -154,10 +155,10 @@ fn an_abridged_scene_has_few_entries_and_the_same_picture() {
 
 #[test]
 fn a_promise_that_arrives_after_phase_1_is_never_ticked() {
-    let mut scene =
+    let scene = spec("promises").show(
         session("cluster multi-paxos 5; network manual; timeout A; settle; request x=1; settle")
-            .scene();
-    Emphasis::parse("promises", &[]).unwrap().apply(&mut scene);
+            .scene(),
+    );
 
     let drawn = beside(&scene);
     assert!(drawn.text().contains("|3 of 5|"), "{}", drawn.text());
@@ -166,15 +167,15 @@ fn a_promise_that_arrives_after_phase_1_is_never_ticked() {
 
 #[test]
 fn the_entries_that_a_snapshot_has_replaced_are_one_labeled_cell() {
-    let scene = session("cluster raft 3; WRITTEN; request y=2; run 60ms; snapshot A").scene();
+    let scene = session("cluster raft 3; WRITTEN; request y=2; run 60ms; snapshot A").shown_scene();
     let row = row_text(&scene, LAPTOP, 0);
     assert!(row.matches("snapshot|").count() == 1 && !row.contains('…'), "{row}");
 }
 
 #[test]
 fn a_cell_grows_into_free_space_before_its_command_is_cut() {
-    let scene =
-        session("cluster raft 3; timeout A; settle; request departure=Copenhagen; settle").scene();
+    let scene = session("cluster raft 3; timeout A; settle; request departure=Copenhagen; settle")
+        .shown_scene();
     let text = |frame| Drawn::of(&scene, frame).text();
     assert_eq!(text(LAB).matches("|departure←Copenhagen|").count(), 3, "{}", text(LAB));
 

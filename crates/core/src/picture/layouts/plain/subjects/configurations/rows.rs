@@ -9,7 +9,7 @@ use super::outline::{DEEPEST, SPINE};
 use crate::picture::Point;
 use crate::picture::parts::layout::{Bounds, count};
 use crate::picture::parts::node;
-use crate::scene::configurations::Outline;
+use crate::picture::shown::configurations::Outline;
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::sort::sort_by_number;
 

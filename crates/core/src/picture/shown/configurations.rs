@@ -1,7 +1,7 @@
 //! The configurations that a picture outlines. Each node uses the latest one in its own log, so they can differ.
 
-use super::Scene;
-use super::decided::cell_at;
+use super::ShownScene;
+use crate::scene::decided::cell_at;
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::command::CommandKind;
 use quorarium_engine::protocol::inspect::{Glyph, LogCell, MemberGroup, MembersView, NodeView};
@@ -86,7 +86,7 @@ impl User<'_> {
     }
 }
 
-impl Scene {
+impl ShownScene {
     /// The configuration of the node that matters most, with those that other nodes use instead. Old members come first.
     pub(crate) fn outlines(&self) -> Vec<Outline> {
         let mut users: Vec<User> = Vec::new();
@@ -138,7 +138,7 @@ impl Scene {
                     title,
                     voters: group.nodes,
                     user: user.id,
-                    counted: (user.counts() && !self.extras.hides_count).then_some(counted),
+                    counted: (user.counts() && !self.hides_count).then_some(counted),
                     subject,
                     missing: needed.saturating_sub(counted.len()),
                 });
@@ -176,6 +176,8 @@ impl Scene {
             if let Some(view) = node.latest_view().filter(|_| node.program.is_none())
                 && let Some(members) = view.members.as_ref().filter(|own| !own.voters().is_empty())
             {
+                let recounted = self.recounted.iter().find(|(user, _)| *user == id);
+                let members = recounted.map_or(members, |(_, members)| members);
                 users.push(User { id, view, members, is_up: node.up });
             }
         }

@@ -9,7 +9,7 @@ use quorarium_engine::protocol::command::written;
 use quorarium_engine::sim::action::Action;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Reserved {
+pub struct Reserved {
     pub parts: Parts,
     /// The clients, each with the node next to which it stands.
     pub clients: Vec<(ClientId, NodeId)>,

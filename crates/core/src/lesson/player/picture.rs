@@ -3,13 +3,14 @@
 use super::{LessonPlayer, Pending, statements};
 use crate::lesson::picture::{NODE, VARIABLE, WITH, WITHOUT};
 use crate::lesson::{Block, Detail, Picture};
-use crate::picture::layouts::description::Description;
+use crate::picture::spec::LABELS;
+use crate::picture::spec::PictureSpec;
+use crate::picture::spec::named::log_owner;
+use crate::picture::spec::reserved::Reserved;
 use crate::scenario::drawing::{PictureChoice, PictureKind};
 use crate::scenario::parse::parse_statement;
 use crate::scenario::picture_parts::{Parts, PicturePart};
 use crate::scenario::statement::Statement;
-use crate::scene::plain_settings::{LABELS, PlainSettings, log_owner};
-use crate::scene::reserved::Reserved;
 use crate::session::Session;
 use quorarium_engine::sim::history::AnnotationKind;
 
@@ -40,10 +41,8 @@ impl LessonPlayer {
     /// True if this lesson takes a detail as known or has introduced it, or if the present picture asks for it.
     pub fn has_introduced(&self, detail: Detail) -> bool {
         let asks = |picture: &Picture| {
-            let counts = detail == Detail::Count
-                && picture
-                    .emphasis()
-                    .is_ok_and(|emphasis| emphasis.names_count() || picture.count == "auto");
+            let counts =
+                detail == Detail::Count && (picture.names_count() || picture.count == "auto");
             (counts && self.style.draws_named_count)
                 || picture.choices(WITH).iter().any(|word| word == detail.name())
         };
@@ -56,7 +55,7 @@ impl LessonPlayer {
     }
 
     /// The picture at this place. `session` is the run that this player has played.
-    pub fn description(&self, session: &Session) -> Description {
+    pub fn picture_spec(&self, session: &Session) -> PictureSpec {
         let kind = match self.scenarios_choice(session) {
             // The plain picture marks quorums only within configurations.
             _ if self.outlines_quorums()
@@ -70,7 +69,7 @@ impl LessonPlayer {
         };
         if kind == PictureKind::Full {
             let picture = self.picture().map(Picture::for_full_picture);
-            return Description::full(self.emphasis_of(picture.as_ref()));
+            return self.emphasis_of(picture.as_ref(), session);
         }
 
         let mut settings = self.plain_settings(session);
@@ -78,7 +77,7 @@ impl LessonPlayer {
         settings
             .parts
             .set(PicturePart::TermColors, settings.reserved.parts.has(PicturePart::TermColors));
-        Description::new(kind, self.emphasis(), settings)
+        settings.in_plain(kind)
     }
 
     /// What the scenario's `picture`, `name` and `group` lines choose, if it has any.
@@ -101,7 +100,7 @@ impl LessonPlayer {
     }
 
     /// The settings of this stop alone.
-    fn plain_settings(&self, session: &Session) -> PlainSettings {
+    fn plain_settings(&self, session: &Session) -> PictureSpec {
         let choices =
             |kind| self.picture().map(|picture| picture.choices(kind)).unwrap_or_default();
         let mut parts = self.parts_before_hiding(session);
@@ -121,9 +120,8 @@ impl LessonPlayer {
         let is_covered = self.is_table_covered();
         parts.set(PicturePart::Logs, parts.has(PicturePart::Logs) && !is_covered);
 
-        PlainSettings {
+        PictureSpec {
             parts,
-            reserved: Reserved::default(),
             variables: if is_covered { Vec::new() } else { choices(VARIABLE) },
             fields: self.named_fields(),
             named_indexes: self.named_indexes(),
@@ -133,8 +131,7 @@ impl LessonPlayer {
             hidden_logs,
             featured_clients: self.featured_clients(session),
             words: self.lesson.names().to_vec(),
-            cited_entries: Vec::new(),
-            labels: Vec::new(),
+            ..self.emphasis_of(self.picture(), session)
         }
     }
 
@@ -160,7 +157,7 @@ impl LessonPlayer {
                 parts.make_room_for(Parts::of(&[part]));
                 parts.set(part, true);
             });
-            if has_parts && picture.emphasis().is_ok_and(|emphasis| emphasis.names_count()) {
+            if has_parts && picture.names_count() {
                 parts.set(PicturePart::Count, true);
             }
         }
@@ -230,7 +227,7 @@ impl LessonPlayer {
 
     /// Makes room for the picture at this place.
     fn reserve(&self, reserved: &mut Reserved, session: &Session) {
-        let PlainSettings { mut parts, variables, hidden_nodes, .. } = self.plain_settings(session);
+        let PictureSpec { mut parts, variables, hidden_nodes, .. } = self.plain_settings(session);
         let has_store = parts.has(PicturePart::Stores) && session.scene().has_stored_value();
         parts.set(
             PicturePart::Logs,

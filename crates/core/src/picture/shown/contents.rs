@@ -1,10 +1,11 @@
 //! What the plain picture shows beyond one step's scene: the author's names and groups, the clients of the whole
 //! run, and what has changed since the previous caption.
 
-use super::decided::cell_at;
-use super::flow::Flow;
-use super::{ClientScene, MessageEnd, Scene, heard};
+use super::ShownScene;
 use crate::scenario::picture_parts::PicturePart;
+use crate::scene::decided::cell_at;
+use crate::scene::flow::Flow;
+use crate::scene::{self, ClientScene, MessageEnd, Scene, heard};
 use crate::services::recipe::{self, Lock};
 use crate::session::Session;
 use quorarium_engine::protocol::cluster::{ClientId, NodeId, NodeSet};
@@ -81,8 +82,8 @@ impl Caller {
 }
 
 impl Session {
-    /// Adds the contents that the scene's settings ask for.
-    pub(crate) fn add_plain_contents(&self, scene: &mut Scene) {
+    /// Adds the contents that the spec asks for.
+    pub(crate) fn add_plain_contents(&self, scene: &mut ShownScene) {
         // The ticks must agree with the logs, so every replica counts, and not only those that made the quorum.
         if let Some(count) = scene.count.as_mut().filter(|count| count.entry.is_some()) {
             count.known = count.counted() | count.late;
@@ -91,10 +92,10 @@ impl Session {
         // Only a client that is drawn needs room. One that a lesson's later stop draws has its room already.
         let has_clients = scene.shows(PicturePart::Clients)
             || (scene.reserves(PicturePart::Clients) && scene.shows(PicturePart::IdleClients));
-        scene.extras.settings.reserved.include(self, has_clients);
+        scene.spec.reserved.include(self, has_clients);
 
         let mut names = Vec::from_iter(scene.nodes.iter().map(|node| node.name.clone()));
-        let reserved = &scene.extras.settings.reserved;
+        let reserved = &scene.spec.reserved;
         names.extend(
             reserved
                 .started
@@ -123,11 +124,11 @@ impl Session {
             contents.wishes = self.wishes(scene);
         }
         self.add_clients(&mut contents, scene, has_clients);
-        scene.extras.contents = contents;
+        scene.contents = contents;
     }
 
     /// The value that each proposer is going to propose, unless one of them has begun.
-    fn wishes(&self, scene: &Scene) -> Vec<(String, String)> {
+    fn wishes(&self, scene: &ShownScene) -> Vec<(String, String)> {
         let mut views = scene.nodes.iter().filter_map(|node| node.view.as_ref());
         let has_proposal = !scene.ballots.is_empty() || views.any(|view| view.proposal.is_some());
         if scene.picture != LabPicture::Ballots || has_proposal {
@@ -145,8 +146,8 @@ impl Session {
     }
 
     /// Adds the clients that have room, and then those that act by themselves.
-    fn add_clients(&self, contents: &mut PlainContents, scene: &Scene, has_clients: bool) {
-        let reserved = scene.extras.settings.reserved.clients.iter();
+    fn add_clients(&self, contents: &mut PlainContents, scene: &ShownScene, has_clients: bool) {
+        let reserved = scene.spec.reserved.clients.iter();
         let mut callers =
             Vec::from_iter(reserved.map(|(client, first)| Caller {
                 home: first.index(),
@@ -177,7 +178,7 @@ impl Session {
         }
     }
 
-    fn caller(&self, id: ClientId, scene: &Scene) -> Caller {
+    fn caller(&self, id: ClientId, scene: &ShownScene) -> Caller {
         let name = id.to_string();
         if let Some(client) = scene.clients.iter().find(|it| it.name == name) {
             return Caller::of(client);
@@ -215,7 +216,7 @@ impl Session {
         caller
     }
 
-    fn add_changes(&self, contents: &mut PlainContents, scene: &Scene) {
+    fn add_changes(&self, contents: &mut PlainContents, scene: &ShownScene) {
         let captions = self.annotations().into_iter().filter(|(_, kind, _)| kind.is_caption());
         let previous = captions.map(|(at, ..)| at.step).rfind(|step| *step < scene.step);
         let since = previous.unwrap_or(0).max(scene.step.saturating_sub(RECENT));
@@ -233,7 +234,7 @@ impl Session {
         }
 
         if scene.shows(PicturePart::Count) {
-            let before = super::scene(&self.history().world_at(since), false);
+            let before = scene::scene(&self.history().world_at(since), false);
             contents.arrows = newly_counted(&before, scene).unwrap_or_default();
             contents.arrows.retain(|link| deliveries.contains(link));
         }
@@ -241,7 +242,7 @@ impl Session {
 }
 
 /// The links over which the tally can have grown. An entry comes from the leader, and a vote goes to the node that counts it.
-fn newly_counted(before: &Scene, now: &Scene) -> Option<Vec<(usize, usize)>> {
+fn newly_counted(before: &Scene, now: &ShownScene) -> Option<Vec<(usize, usize)>> {
     let count = now.count.as_ref()?;
     let hub = count.owner.map(NodeId::index).or(now.leader())?;
     let Some(index) = count.entry else {
