@@ -254,32 +254,6 @@ fn there_is_one_page_component_address_bar_embed_and_presenter() {
     }
 }
 
-/// True if a file asks in which dialect a lesson was written.
-fn asks_for_dialect(source: &Source) -> bool {
-    const ANYWHERE: &[&str] =
-        &["Block::Overview", "Block::Layout", "Lesson::overview", "Lesson::layout"];
-    const METHODS: &[&str] = &[".overview()", ".layout()"];
-
-    // Pages and pictures have methods with these names too, but their files have no lesson to call them on.
-    let has_lesson = source.path.contains("lesson")
-        || ["lesson::", ".lesson"].iter().any(|text| source.contains(text));
-    source.code().any(|line| {
-        let has = |text: &&str| line.contains(text);
-        ANYWHERE.iter().any(has) || (has_lesson && METHODS.iter().any(has))
-    })
-}
-
-#[test]
-fn only_the_code_that_loads_a_lesson_asks_for_its_dialect() {
-    let sources = sources();
-    let asking = sources.iter().filter(|source| asks_for_dialect(source));
-    assert_eq!(
-        BTreeSet::from_iter(asking.map(|source| source.path.as_str())),
-        BTreeSet::from(["lesson/compile/overview.rs", "lesson/style.rs"]),
-        "read a field of the lesson's Style instead"
-    );
-}
-
 #[test]
 fn the_simulation_touches_nothing_that_differs_between_machines() {
     const BANNED: &[&str] = &[

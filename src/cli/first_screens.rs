@@ -181,7 +181,7 @@ fn chunks_of_scenario(text: &str) -> Vec<String> {
 /// True if a part of a lesson draws a lock, a tree or pods.
 pub fn draws_subject(lesson: &Lesson, part: usize) -> bool {
     lesson.parts[part].blocks.iter().any(|block| match block {
-        Block::Picture(picture) => picture.draws_subject(),
+        Block::Picture(picture) => picture.with.subject().is_some(),
         Block::Scenario(text) => parse(text).unwrap_or_default().draws_subject(),
         _ => false,
     })

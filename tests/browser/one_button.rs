@@ -163,7 +163,9 @@ fn premises(lesson: &quorarium_core::lesson::Lesson, part: usize) -> Vec<Vec<Str
     let (blocks, passages) = (&lesson.parts[part].blocks, lesson.passages(part));
     let words = |block: usize| {
         let text = match (&blocks[block], block.checked_sub(1).map(|above| &blocks[above])) {
-            (Block::Prose(_), Some(Block::Prose(_))) if lesson.overview().is_some() => return None,
+            (Block::Prose(_), Some(Block::Prose(_))) if lesson.parts[0].has_captions => {
+                return None;
+            }
             (Block::Headline(text) | Block::Prose(Prose::Paragraph(text)), _) => text,
             _ => return None,
         };

@@ -7,7 +7,8 @@ use quorarium_core::lesson::collection::{self, assemble};
 use quorarium_core::lesson::compile::{self, Source};
 use quorarium_core::lesson::course::Outline;
 use quorarium_core::lesson::progress::Progress;
-use quorarium_core::lesson::{Block, DecodeError, Detail, Lesson};
+use quorarium_core::lesson::{Block, DecodeError, Lesson};
+use quorarium_core::scenario::picture_parts::PicturePart;
 use quorarium_core::scenario::presets;
 use quorarium_core::text::language::file::File;
 use std::collections::{BTreeMap, BTreeSet};
@@ -52,9 +53,9 @@ fn a_course_lesson_of_format_4_keeps_its_place_and_its_lost_condition() {
     let lesson =
         Lesson::from_bytes(include_bytes!("../data/frozen/why-agree-format4.lesson")).unwrap();
     assert_eq!((lesson.place.map(|it| it.of), lesson.translations.len()), (Some(42), 2));
-    assert!(lesson.parts[0].hides.contains(&Detail::Clock));
+    assert!(lesson.parts[0].hides.contains(&PicturePart::Clock));
     let goal = lesson.parts[3].blocks.iter().find_map(|block| match block {
-        Block::Do(goal) => Some((&*goal.lost, goal.reasons.len())),
+        Block::Do(goal) => Some((&*goal.lost[0].condition, goal.lost[0].reason.len())),
         _ => None,
     });
     assert_eq!(goal, Some(("count(state[leader] = B) = 3", 0)));
@@ -76,7 +77,7 @@ fn compiled_lessons_of_formats_5_to_9_equal_their_source() {
         let source = compile::read(text).unwrap();
         assert_eq!(Lesson::from_bytes(bytes).as_ref(), Ok(&source.lesson));
         assert_eq!(
-            source.lesson.overview().is_some(),
+            source.lesson.parts[0].has_captions,
             [FORMAT_7, FORMAT_8, FORMAT_9, RELEASE_3DE75EDD, E58DF450].contains(&bytes),
             "the layout"
         );

@@ -8,8 +8,7 @@
 //! The prose describes the cluster next to it. Braces hold an expression in the condition language, which is evaluated when
 //! the paragraph is shown ([`prose`]).
 //!
-//! Released lessons come in four dialects, but only the compiler and `style.rs` may tell them apart. All other code reads the fields
-//! of a [`Style`]. `reading` has the reader's place, and `challenge` follows each move of a challenge with its turn.
+//! A part is told either in captions or in running prose. Only `stored` knows the formats of earlier releases.
 
 mod challenge;
 #[cfg(not(target_arch = "wasm32"))]
@@ -21,8 +20,6 @@ pub mod compile;
 mod control;
 pub mod course;
 pub mod exercise;
-mod format_1;
-mod format_4;
 pub mod map;
 #[cfg(not(target_arch = "wasm32"))]
 mod markdown;
@@ -34,32 +31,25 @@ pub mod player;
 pub mod progress;
 pub mod prose;
 pub mod reading;
+mod settings;
 mod slider;
 pub mod solution;
-mod style;
+mod stored;
 
+use crate::scenario::picture_parts::PicturePart;
 pub use control::Control;
 use exercise::Exercise;
-use overview::Overview;
 pub use picture::Picture;
+pub use settings::Settings;
 pub use slider::{Slider, SliderValue};
-pub use style::Layout;
-pub use style::Style;
+pub use stored::DecodeError;
 
 use crate::scenario::parse::{first_word, parse};
-use exercise::packing;
 use prose::{Prose, Text};
-use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 /// The version of the format that authors write.
 pub const FORMAT: u8 = 1;
-
-/// The version of the compiled format.
-const COMPILED: u8 = 9;
-
-/// The first bytes of compiled lessons; the version follows.
-const MARK: &[u8] = b"quorarium";
 
 /// A lesson.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -87,6 +77,7 @@ pub struct Lesson {
     pub parts: Vec<Part>,
     /// The earlier lessons that the last parts ask about, by id.
     pub recalls: Vec<String>,
+    pub settings: Settings,
 }
 
 /// The position of a lesson in its course.
@@ -110,14 +101,18 @@ pub struct GlossaryTerm {
 }
 
 /// A part of a lesson.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Part {
     /// Its heading.
     pub title: String,
     /// Its contents, in order.
     pub blocks: Vec<Block>,
-    /// The details that this part hides because a later part introduces them.
-    pub hides: Vec<Detail>,
+    /// What this part hides because a later part introduces it.
+    pub hides: Vec<PicturePart>,
+    /// True if each headline is a caption, which gets a click and a picture of its own. Otherwise the text is running prose.
+    pub has_captions: bool,
+    /// True if the picture is the plain one, unless the scenario chooses another.
+    pub has_plain_picture: bool,
 }
 
 impl Part {
@@ -144,6 +139,13 @@ impl Part {
         self.blocks.iter().any(|block| matches!(block, Block::Picture(it) if it.shows_history()))
     }
 
+    /// True if a diagram or the latency takes the place of the plain picture's logs. Otherwise it stands below the picture.
+    pub fn figure_replaces_logs(&self) -> bool {
+        let keeps_logs =
+            |block: &Block| matches!(block, Block::Picture(it) if it.has_latency_below());
+        self.has_captions && !self.shows_history() && !self.blocks.iter().any(keeps_logs)
+    }
+
     /// The name of its diagram, if it has one.
     pub fn diagram(&self) -> Option<&str> {
         self.blocks.iter().find_map(|block| match block {
@@ -167,84 +169,6 @@ impl Part {
     }
 }
 
-/// An element of the interface that stays hidden until a part introduces it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Detail {
-    /// The tally, and the signs in the rows.
-    Count,
-    /// Time, and the buttons that step and play.
-    Clock,
-    /// The history as bars.
-    Timeline,
-    /// The views beside the stage.
-    Views,
-    /// The invariants.
-    Invariants,
-    /// The nodes' timers, as arcs and as text.
-    #[serde(alias = "timers")]
-    Waits,
-    /// The timestamps of a register.
-    Stamps,
-    /// The terms of Raft, as numbers and colours.
-    Terms,
-    /// The phases of a new epoch.
-    Phases,
-    /// The logs, in an overview.
-    Logs,
-    /// The nodes' roles in words, in an overview.
-    Roles,
-    /// The heartbeats, in an overview.
-    Heartbeats,
-    /// The indexes and the terms of the entries, in an overview.
-    Indexes,
-}
-
-impl Detail {
-    /// Those that every lesson can hide.
-    pub const ALL: [Detail; 9] = [
-        Detail::Count,
-        Detail::Clock,
-        Detail::Timeline,
-        Detail::Views,
-        Detail::Invariants,
-        Detail::Waits,
-        Detail::Stamps,
-        Detail::Terms,
-        Detail::Phases,
-    ];
-
-    /// Those that an overview hides at first.
-    pub const IN_OVERVIEW: &[Detail] = &[
-        Detail::Count,
-        Detail::Waits,
-        Detail::Terms,
-        Detail::Logs,
-        Detail::Roles,
-        Detail::Heartbeats,
-        Detail::Indexes,
-    ];
-
-    /// Its name in lessons and style sheets.
-    pub fn name(self) -> &'static str {
-        match self {
-            Detail::Count => "count",
-            Detail::Clock => "clock",
-            Detail::Timeline => "timeline",
-            Detail::Views => "views",
-            Detail::Invariants => "invariants",
-            Detail::Waits => "waits",
-            Detail::Stamps => "stamps",
-            Detail::Terms => "terms",
-            Detail::Phases => "phases",
-            Detail::Logs => "logs",
-            Detail::Roles => "roles",
-            Detail::Heartbeats => "heartbeats",
-            Detail::Indexes => "indexes",
-        }
-    }
-}
-
 /// The contents of a part.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Block {
@@ -265,7 +189,7 @@ pub enum Block {
     /// A three-line summary at the end of the lesson.
     Remember(Vec<Text>),
     /// What the part shows for the first time, each with its meaning.
-    Shows(Vec<(Detail, Text)>),
+    Shows(Vec<(PicturePart, Text)>),
     /// From here on, the picture outlines the election and commit quorums.
     Quorums,
     /// From here on, the picture shows this count and these extras.
@@ -280,10 +204,8 @@ pub enum Block {
     Slider(Slider),
     /// From here on, the diagram with this name follows the run.
     Diagram(String),
-    /// In the first part, it makes the lesson an overview, whose text is a series of captions.
-    Overview(Overview),
-    /// In the first part, the settings of a lesson that shows only what its text is about.
-    Layout(Layout),
+    /// The place of the lesson's settings. It shows nothing, but saved work and links name the later blocks by their positions.
+    Blank,
     /// The statements that follow each of the reader's moves at the part's goals.
     Turn(String),
 }
@@ -302,20 +224,19 @@ impl Block {
     }
 
     fn shows_latency(&self) -> bool {
-        matches!(self, Block::Picture(it) if it.shows_latency())
+        matches!(self, Block::Picture(it) if it.has_latency)
     }
 
     /// True if it only affects the picture, the controls or the lecturer's notes, and adds nothing to the text.
     pub fn is_setting(&self) -> bool {
-        use Block::{Controls, Headline, Layout, Note, Overview, Picture, Quorums, Turn};
-        matches!(self, Picture(_) | Quorums | Headline(_) | Note(_))
-            || matches!(self, Controls(_) | Overview(_) | Layout(_) | Turn(_))
+        use Block::{Blank, Controls, Headline, Note, Picture, Quorums, Turn};
+        matches!(self, Picture(_) | Quorums | Headline(_) | Note(_) | Controls(_) | Blank | Turn(_))
     }
 
-    /// The details that it introduces.
-    fn introduces(&self) -> impl Iterator<Item = Detail> {
+    /// The parts of the picture that it introduces.
+    fn introduces(&self) -> impl Iterator<Item = PicturePart> {
         let shown = if let Block::Shows(shown) = self { &shown[..] } else { &[] };
-        shown.iter().map(|(detail, _)| *detail)
+        shown.iter().map(|(part, _)| *part)
     }
 }
 
@@ -350,8 +271,10 @@ pub struct Do {
     pub goal: Text,
     /// The condition that holds when it is reached.
     pub check: String,
-    /// The condition under which it can no longer be reached; empty if it always can.
-    pub lost: String,
+    /// The ways in which it can get out of reach. The first that holds gives its reason.
+    pub lost: Vec<Failure>,
+    /// The ways in which an attempt can go wrong, although the goal may still be reached.
+    pub stalled: Vec<Failure>,
     /// The hints in order, from a guiding question to a concrete action.
     pub hints: Vec<Text>,
     /// The statements of one solution.
@@ -367,100 +290,17 @@ pub struct Do {
     pub allows: Vec<String>,
     /// A status line whose values update with the cluster. It may be empty.
     pub reading: Text,
-    /// The alternatives that [`Do::lost`] consists of, followed by the conditions under which an attempt is only stalled, each
-    /// with the reason that the reader is given. It is empty if the author gave no reasons.
-    pub reasons: Vec<(String, Text)>,
 }
 
-impl Do {
-    /// The conditions under which the goal can no longer be reached, each with its reason, which may be empty.
-    pub(crate) fn ways_to_lose(&self) -> Vec<(&str, &Text)> {
-        static NO_REASON: Text = Text::new();
-        match self.reasons.is_empty() && !self.lost.is_empty() {
-            true => vec![(&self.lost, &NO_REASON)],
-            false => self.ways().take(self.losing_reasons()).collect(),
-        }
-    }
-
-    /// The conditions under which an attempt is stalled, although the goal may still be reached, each with its reason.
-    pub(crate) fn ways_to_stall(&self) -> Vec<(&str, &Text)> {
-        self.ways().skip(self.losing_reasons()).collect()
-    }
-
-    fn ways(&self) -> impl Iterator<Item = (&str, &Text)> {
-        self.reasons.iter().map(|(condition, reason)| (&**condition, reason))
-    }
-
-    /// The number of reasons that belong to [`Do::lost`].
-    fn losing_reasons(&self) -> usize {
-        let conditions: Vec<&str> = self.ways().map(|(condition, _)| condition).collect();
-        let spells_lost = |count: &usize| conditions[..*count].join(" or ") == self.lost;
-        (0..conditions.len()).find(spells_lost).unwrap_or(conditions.len())
-    }
-}
-
-/// Why bytes could not be decoded as a lesson.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum DecodeError {
-    /// The bytes are not a lesson, or are corrupt.
-    Foreign,
-    /// The bytes use another version of the format.
-    OtherVersion(u8),
-}
-
-impl std::fmt::Display for DecodeError {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        match self {
-            DecodeError::Foreign => f.write_str(
-                "This file is damaged or is not a compiled lesson. Use `quorarium compile` to compile a lesson from its Markdown file.",
-            ),
-            DecodeError::OtherVersion(version) => write!(
-                f,
-                "This lesson was compiled for format {version}, but this page reads only formats 1 and 4 to {COMPILED}. Recompile it with the same release of Quorarium as this page."
-            ),
-        }
-    }
+/// A condition under which an attempt at a goal has gone wrong.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Failure {
+    pub condition: String,
+    /// What the reader is told. It is empty if the author gave no reason.
+    pub reason: Text,
 }
 
 impl Lesson {
-    /// The bytes that the page fetches.
-    pub fn to_bytes(&self) -> Vec<u8> {
-        let mut bytes = MARK.to_vec();
-        bytes.push(COMPILED);
-        let mut packed = self.clone();
-        packing::pack(&mut packed);
-        // Serialization fails only for types that a lesson does not contain.
-        bytes.extend(postcard::to_vec(&packed).unwrap_or_default());
-        bytes
-    }
-
-    /// Decodes a lesson that any release has compiled. Untrusted bytes cause nothing worse than an error.
-    pub fn from_bytes(bytes: &[u8]) -> Result<Lesson, DecodeError> {
-        match bytes.strip_prefix(MARK) {
-            Some([4, data @ ..]) => Lesson::decode::<format_4::Lesson>(data),
-            Some([1, data @ ..]) => Lesson::decode::<format_1::Lesson>(data),
-            _ => Lesson::from_current_format(bytes),
-        }
-    }
-
-    /// Decodes only the formats that can hold an exercise, because Write a node needs no other.
-    pub fn from_current_format(bytes: &[u8]) -> Result<Lesson, DecodeError> {
-        match bytes.strip_prefix(MARK) {
-            // Formats 6 to 9 only added kinds of blocks and of details.
-            Some([5..=COMPILED, data @ ..]) => Lesson::decode::<Lesson>(data),
-            Some([other, ..]) => Err(DecodeError::OtherVersion(*other)),
-            _ => Err(DecodeError::Foreign),
-        }
-    }
-
-    fn decode<Format: DeserializeOwned + Into<Lesson>>(data: &[u8]) -> Result<Lesson, DecodeError> {
-        let (lesson, rest) =
-            postcard::take_from_bytes::<Format>(data).map_err(|_| DecodeError::Foreign)?;
-        let mut lesson = lesson.into();
-        packing::unpack(&mut lesson).ok_or(DecodeError::Foreign)?;
-        (rest.is_empty() && !lesson.parts.is_empty()).then_some(lesson).ok_or(DecodeError::Foreign)
-    }
-
     /// The definition of one of the lesson's glossary terms.
     pub fn term(&self, name: &str) -> Option<&str> {
         self.terms.iter().find(|term| term.name == name).map(|term| &*term.says)

@@ -28,7 +28,7 @@ enum FigureContent {
 impl Figure {
     /// The figure of a part, if it has one. `experiments` is set if the part shows the latency.
     pub fn of(player: &LessonPlayer, experiments: Option<Experiments>) -> Option<Figure> {
-        let part = &player.lesson().parts[player.part()];
+        let part = &player.own_part();
         let subject = match experiments {
             Some(experiments) => FigureContent::Latency(experiments, player.longest_write(), None),
             None => FigureContent::Diagram(Diagram::named(part.diagram()?)?, None),

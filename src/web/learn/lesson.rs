@@ -28,13 +28,14 @@ use crate::web::widgets::icon::icon;
 use crate::web::widgets::root::Root;
 use crate::web::widgets::transport::play_button;
 use glide::Glide;
+use quorarium_core::lesson::Control;
 use quorarium_core::lesson::player::{LessonPlayer, Pending};
 use quorarium_core::lesson::reading::Reading;
 use quorarium_core::lesson::solution::Solution;
-use quorarium_core::lesson::{Control, Detail};
 use quorarium_core::link::{Query, View};
 use quorarium_core::picture::parts::layout::Beside;
 use quorarium_core::picture::parts::target::Target;
+use quorarium_core::scenario::picture_parts::PicturePart;
 use quorarium_core::session::Session;
 use quorarium_engine::translation::tr;
 use std::cell::RefCell;
@@ -97,7 +98,8 @@ pub fn page(
         let figure = Figure::of(&reading.player, experiments);
         let part = LessonPart::new(remote, source, reading, Solution::grade::<Session>);
         let mut lab = LiveLab::new(remote, state);
-        lab.appearance.beside = if part.hides(Detail::Count) { Beside::Logs } else { Beside::All };
+        lab.appearance.beside =
+            if part.hides(PicturePart::Count) { Beside::Logs } else { Beside::All };
 
         let mut lesson = LabLesson {
             figure,

@@ -241,7 +241,9 @@ impl LessonPart {
         let stop = stops.iter().find(|stop| passage.blocks().contains(&stop.block));
         match stop {
             _ if passage.kind == Kind::Summary => "summary-1".to_string(),
-            Some(stop) if self.reading.player.style().has_captions => anchor(self.at, stop.block),
+            Some(stop) if self.reading.player.own_part().has_captions => {
+                anchor(self.at, stop.block)
+            }
             _ => format!("part-{}", self.at + 1),
         }
     }

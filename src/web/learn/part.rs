@@ -12,16 +12,17 @@ use crate::web::player::Remote;
 use crate::web::player::page::{Destination, Page};
 use crate::web::present::visit_presenting;
 use crate::web::storage::progress;
+use quorarium_core::lesson::Lesson;
 use quorarium_core::lesson::passage::Kind;
 use quorarium_core::lesson::player::{LessonPlayer, Pending};
 use quorarium_core::lesson::progress::Progress;
 use quorarium_core::lesson::prose::LinkTarget;
 use quorarium_core::lesson::reading::Reading;
 use quorarium_core::lesson::solution::Solution;
-use quorarium_core::lesson::{Detail, Lesson};
 use quorarium_core::link::lesson_source::LessonSource;
 use quorarium_core::picture::shown::contents::NodeMark;
 use quorarium_core::scenario::evaluate::Facts;
+use quorarium_core::scenario::picture_parts::PicturePart;
 use quorarium_core::session::running::simulation::Simulation;
 use quorarium_engine::protocol::options::{OptionSpec, OptionValue};
 use quorarium_engine::translation::tr;
@@ -167,14 +168,14 @@ impl LessonPart {
     }
 
     /// True if this part hides a detail because a later part introduces it.
-    pub(super) fn hides(&self, detail: Detail) -> bool {
+    pub(super) fn hides(&self, detail: PicturePart) -> bool {
         self.lesson.parts[self.at].hides.contains(&detail)
     }
 
     /// True if a number or a label in the picture could give away an answer.
     pub(super) fn is_asking(&self) -> bool {
         // Captions choose their own pictures, and may show what the next question hides.
-        let has_captions = self.reading.player.style().has_captions;
+        let has_captions = self.reading.player.own_part().has_captions;
         let player = if has_captions { self.reading.shown() } else { &self.reading.player };
         matches!(player.pending(), Pending::Question(_)) && !self.reading.is_in_what_if()
     }

@@ -91,7 +91,7 @@ async fn fetch_lesson(place: &Place) -> Result<Option<Lesson>, String> {
         || tr!("There are no exercises named \"{name}\".", name = quotable(&place.lesson));
     let address = place.file.clone().or_else(built_in).ok_or_else(unknown)?;
     let failed = |why| tr!("Couldn't load {address}: {why}.", address = quotable(&address), why);
-    match Lesson::from_current_format(&files::fetch(&address).await.map_err(failed)?) {
+    match Lesson::from_bytes(&files::fetch(&address).await.map_err(failed)?) {
         Err(DecodeError::OtherVersion(_)) if place.file.is_some() => Ok(None),
         Err(DecodeError::OtherVersion(_)) => Err(lookup(OUTDATED).to_string()),
         decoded => decoded.map(Some).map_err(|it| it.to_string()),

@@ -2,11 +2,12 @@
 
 use super::reader::Reader;
 use super::{OTHER, file, source};
+use quorarium_core::lesson::Lesson;
 use quorarium_core::lesson::check::check;
 use quorarium_core::lesson::collection::assemble;
 use quorarium_core::lesson::reading::Heading;
-use quorarium_core::lesson::{Detail, Lesson};
 use quorarium_core::scenario::drawing::PictureKind;
+use quorarium_core::scenario::picture_parts::PicturePart;
 use quorarium_core::session::Session;
 use quorarium_core::session::running::multi_raft::MultiRaftSession;
 use quorarium_core::site::static_pages;
@@ -92,7 +93,7 @@ fn a_part_on_multi_raft_has_captions_and_marks_a_range() {
 fn what_only_the_full_picture_has_is_introduced_for_the_whole_course() {
     let course = assemble(&[file(OTHER), file(("lessons/1-paxos/02-combinations.md", LESSON))]);
     let parts = course.lessons.iter().flat_map(|(_, source)| &source.lesson.parts);
-    let hidden = Vec::from_iter(parts.map(|part| part.hides.contains(&Detail::Invariants)));
+    let hidden = Vec::from_iter(parts.map(|part| part.hides.contains(&PicturePart::Invariants)));
 
     let (before, from_there) = hidden.split_at(hidden.len() - 3);
     assert!(!before.contains(&false) && !from_there.contains(&true), "{hidden:?}");

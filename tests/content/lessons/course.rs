@@ -1,10 +1,11 @@
 //! The lessons of the course: they hold, and each has what a lesson must have.
 
 use super::{COURSE, listed};
+use quorarium_core::lesson::Block;
 use quorarium_core::lesson::check::{CheckReport, Guesses, LoneVerdicts, check};
 use quorarium_core::lesson::course::{ABOUT, COURSE as COMPILED_IN, TERMS, lessons};
 use quorarium_core::lesson::prose::{Inline, Text};
-use quorarium_core::lesson::{Block, Detail};
+use quorarium_core::scenario::picture_parts::PicturePart;
 use std::collections::BTreeSet;
 
 /// Lessons without which the course has a hole.
@@ -146,11 +147,14 @@ fn no_lesson_is_missing_and_none_is_there_twice() {
 #[test]
 fn the_course_builds_on_itself() {
     let first = &COURSE.lessons[0].1.lesson.parts[0];
-    let shown_early: Vec<&str> =
-        Detail::ALL.iter().filter(|it| !first.hides.contains(it)).map(|it| it.name()).collect();
+    let shown_early: Vec<&str> = PicturePart::INTRODUCED
+        .iter()
+        .filter(|(part, _)| !first.hides.contains(part))
+        .map(|it| it.1)
+        .collect();
     assert_eq!(
         shown_early,
-        ["count", "waits", "terms"],
+        ["count", "waits", "terms", "logs", "roles", "heartbeats", "indexes"],
         "only each lesson's own parts may be missing"
     );
     let (_, last) = COURSE.lessons.last().unwrap();

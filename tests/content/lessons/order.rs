@@ -1,8 +1,8 @@
 //! What a lesson takes over from those before it: what was explained on the screen, and questions to recall.
 
 use super::file;
-use quorarium_core::lesson::Detail;
 use quorarium_core::lesson::collection::{Collection, assemble};
+use quorarium_core::scenario::picture_parts::PicturePart;
 
 /// A lesson of two parts; the second shows something for the first time.
 fn lesson(id: &str, shows: &str) -> String {
@@ -42,8 +42,8 @@ fn what_a_later_part_explains_is_hidden_before() {
     assert_eq!(made.wrong, []);
     let hides =
         |lesson: usize, part: usize| made.lessons[lesson].1.lesson.parts[part].hides.clone();
-    assert_eq!(hides(0, 0), [Detail::Terms, Detail::Count, Detail::Terms]);
-    assert_eq!([hides(0, 1), hides(1, 0)], [[Detail::Count], [Detail::Count]]);
+    assert_eq!(hides(0, 0), [PicturePart::Terms, PicturePart::Count, PicturePart::Terms]);
+    assert_eq!([hides(0, 1), hides(1, 0)], [[PicturePart::Count], [PicturePart::Count]]);
     assert!([hides(1, 1), hides(2, 0), hides(2, 1)].iter().all(Vec::is_empty));
 }
 

@@ -1,12 +1,13 @@
 //! A lesson that is shown one caption at a time: its stops, what its picture reveals, and the mistakes that its author can make.
 
 use super::{COURSE, OTHER, file, listed, source};
+use quorarium_core::lesson::Lesson;
 use quorarium_core::lesson::collection::assemble;
 use quorarium_core::lesson::compile::read;
 use quorarium_core::lesson::overview::Kind;
 use quorarium_core::lesson::player::LessonPlayer;
 use quorarium_core::lesson::prose::plain;
-use quorarium_core::lesson::{Detail, Lesson};
+use quorarium_core::scenario::picture_parts::PicturePart;
 use std::rc::Rc;
 
 const OWN: &str = include_str!("../../data/frozen/own-format7.md");
@@ -31,7 +32,7 @@ fn an_overview_hides_nothing_in_the_lessons_before_it() {
     let course = assemble(&[file(OTHER), file(("lessons/1-paxos/02-own-format7.md", OWN))]);
     let mut hidden = course.lessons[0].1.lesson.parts.iter().flat_map(|part| &part.hides);
     assert_eq!(course.lessons.len(), 2);
-    assert!(!hidden.any(|it| [Detail::Waits, Detail::Logs].contains(it)));
+    assert!(!hidden.any(|it| [PicturePart::Timers, PicturePart::Logs].contains(it)));
 }
 
 #[test]
@@ -68,7 +69,7 @@ fn what_an_overview_cannot_show_is_an_error() {
 #[test]
 fn all_lessons_are_stops_with_short_captions() {
     for lesson in COURSE.lessons.iter().map(|(_, source)| &source.lesson) {
-        assert!(lesson.overview().is_some(), "{}", lesson.id);
+        assert!(lesson.parts[0].has_captions, "{}", lesson.id);
 
         let parts = &lesson.parts[..lesson.own_parts()];
         let count: usize = parts.iter().map(|part| part.numbered_stops().len()).sum();

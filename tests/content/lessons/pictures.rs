@@ -7,6 +7,7 @@ use quorarium_core::lesson::{Block, Lesson};
 use quorarium_core::link::View;
 use quorarium_core::picture::Frame;
 use quorarium_core::picture::markup::svg;
+use quorarium_core::scenario::subject::CountChoice;
 use quorarium_core::session::Session;
 use quorarium_core::tools::experiment::strip::Strip;
 use std::rc::Rc;
@@ -33,10 +34,10 @@ fn lost_after(player: &mut LessonPlayer, session: &mut Session, moves: &str) -> 
 #[test]
 fn a_picture_block_after_a_goal_applies_once_the_goal_is_reached() {
     let (mut player, mut session) = enter(OWN);
-    assert_eq!(player.picture().unwrap().count, "replicas for A");
+    assert_eq!(player.picture().unwrap().count, CountChoice::parse("replicas for A").ok());
     lost_after(&mut player, &mut session, "request x=1\nsettle");
-    assert_eq!(player.picture().unwrap().count, "none");
-    assert!(player.picture().unwrap().show.is_empty() && player.is_done());
+    assert_eq!(player.picture().unwrap().count, CountChoice::parse("none").ok());
+    assert!(player.picture().unwrap().variables.is_empty() && player.is_done());
 }
 
 #[test]
@@ -86,7 +87,11 @@ fn every_built_in_lost_has_a_reason_and_never_holds_during_the_solution() {
             }
             let tasks: Vec<_> = player.goals().map(|(_, goal)| goal.task.clone()).collect();
             for task in tasks {
-                assert!(task.lost.is_empty() || !task.reasons.is_empty(), "{path}: {}", task.lost);
+                assert!(
+                    task.lost.iter().all(|way| !way.reason.is_empty()),
+                    "{path}: {:?}",
+                    task.lost
+                );
                 for (_, line) in statements(&task.solution) {
                     perform(&mut session, line).unwrap();
                     player.update_goals(&mut session);
@@ -111,7 +116,7 @@ fn the_latency_breakdown_follows_the_last_write_of_the_run() {
     assert_eq!(words(&session).unwrap(), slow);
     for (part, total) in [(2, 3.0), (4, 3.0), (5, 1.0), (7, 2.0)] {
         let (player, session) = built_in("where-3-ms-go", part);
-        assert!(player.picture().unwrap().show.contains(&"latency".to_string()));
+        assert!(player.picture().unwrap().has_latency);
         assert_eq!(Strip::of_last_write(&session).map(|it| it.total()), Some(total), "{part}");
     }
 }

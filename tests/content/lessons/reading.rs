@@ -199,7 +199,7 @@ fn a_slider_comes_before_the_summary_and_brings_the_cluster_back_after_a_plot() 
 
 #[test]
 fn a_released_link_opens_the_passage_with_its_block() {
-    for lesson in built_in().filter(|lesson| lesson.overview().is_some()) {
+    for lesson in built_in().filter(|lesson| lesson.parts[0].has_captions) {
         for part in 0..lesson.own_parts() {
             let player = match lesson.has_multi_raft(part) {
                 true => LessonPlayer::enter_on::<MultiRaftSession>(lesson.clone(), part).unwrap().0,

@@ -44,7 +44,7 @@ fn a_route_wins_exactly_if_it_meets_the_words_of_its_goal() {
         let player = after(address, moves);
         let verdicts = player.goals().map(|(_, goal)| if goal.is_reached { "won" } else { "open" });
         let verdicts = Vec::from_iter(verdicts).join(" ");
-        let blocks = &player.lesson().parts[player.part()].blocks;
+        let blocks = &player.own_part().blocks;
         let last = blocks.iter().rposition(|block| matches!(block, Block::Headline(_)));
         let headline = player.headline_of(last.unwrap()).unwrap_or_default();
 

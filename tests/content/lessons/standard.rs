@@ -25,7 +25,7 @@ fn lessons() -> impl Iterator<Item = &'static Lesson> {
 
 /// The three overviews have stricter tests of their own.
 fn with_captions() -> impl Iterator<Item = &'static Lesson> {
-    lessons().filter(|lesson| lesson.overview().is_some() && !lesson.id.ends_with("-overview"))
+    lessons().filter(|lesson| lesson.parts[0].has_captions && !lesson.id.ends_with("-overview"))
 }
 
 /// Calls `look` after every click through a lesson, and reaches the goals with their solutions.
@@ -162,7 +162,7 @@ fn a_lesson_draws_the_logs_of_its_plain_pictures_in_one_way() {
 fn a_review_question_has_the_picture_that_most_of_its_lesson_has() {
     let is_plain = |lesson: &Lesson, part: usize| {
         if lesson.has_multi_raft(part) {
-            return lesson.style(part).has_plain_picture;
+            return lesson.parts[part].has_plain_picture;
         }
         let (player, session) = LessonPlayer::enter(Rc::new(lesson.clone()), part).unwrap();
         player.picture_spec(&session).is_plain

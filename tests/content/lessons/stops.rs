@@ -153,7 +153,7 @@ fn faults(lesson: &Rc<Lesson>, part: usize) -> Vec<&'static str> {
     loop {
         let has_headline = has_feedback || player.headline(session.fingerprint()).is_some();
         has_feedback =
-            lesson.overview().is_some() && matches!(player.pending(), Pending::Question(_));
+            lesson.parts[0].has_captions && matches!(player.pending(), Pending::Question(_));
         faults.extend((!has_headline).then_some("a stop has no headline"));
         match player.pending() {
             Pending::Moves(_) | Pending::Question(_) => player.go_on(&mut session).unwrap(),

@@ -6,10 +6,11 @@ use quorarium::web::embed::options::{Controls, Theme};
 use quorarium::web::embed::snippets::Tool;
 use quorarium_core::catalog;
 use quorarium_core::catalog::custom::is_custom;
-use quorarium_core::lesson::{Control, Detail};
+use quorarium_core::lesson::Control;
 use quorarium_core::link::ready::READY_LABS;
 use quorarium_core::link::{Link, QUESTION_PARAMETERS, View};
 use quorarium_core::picture::charts::diagram::DIAGRAMS;
+use quorarium_core::scenario::picture_parts::PicturePart;
 use quorarium_core::scenario::presets::LECTURE_CARDS;
 use quorarium_core::session::reporting::runner::run_scenario;
 use quorarium_core::tools::exercise::catalog::EXERCISE_LESSONS;
@@ -136,7 +137,7 @@ fn the_blocks_of_a_lesson_and_their_words_are_listed() {
     let blocks = literals("crates/core/src/lesson/compile/blocks.rs", "const WORDS", "\n];");
     assert_eq!(first_column(LESSONS, "## Blocks"), blocks);
     assert_eq!(listed(LESSONS, "| `controls` |", "|"), names(Control::ALL.map(Control::name)));
-    let details = Detail::ALL.iter().chain(Detail::IN_OVERVIEW).map(|detail| detail.name());
+    let details = PicturePart::INTRODUCED.iter().map(|(_, word)| *word);
     assert_eq!(listed(LESSONS, "The elements are", "|"), names(details));
     assert_eq!(listed(LESSONS, "The diagrams are", "."), names(DIAGRAMS.iter().map(|it| it.name)));
 

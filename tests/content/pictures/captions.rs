@@ -294,7 +294,8 @@ fn no_lesson_shows_the_own_name_of_a_client_that_it_has_renamed() {
         let clients = Vec::from_iter(
             source
                 .lesson
-                .names()
+                .settings
+                .names
                 .iter()
                 .map(|(own, _)| own)
                 .filter(|own| ["c1", "c2", "c3"].contains(&own.as_str())),

@@ -3,7 +3,6 @@
 use super::fonts::{Fonts, Text};
 use super::meaning::misleading;
 use crate::content::lessons::COURSE;
-use quorarium_core::lesson::Detail;
 use quorarium_core::lesson::overview::Kind;
 use quorarium_core::lesson::player::{LessonPlayer, Pending, perform};
 use quorarium_core::picture::layouts::plain::why_rows;
@@ -18,13 +17,13 @@ use std::rc::Rc;
 pub const FRAMES: [(u32, u32); 4] = [(1_318, 382), (374, 508), (652, 292), (289, 462)];
 
 /// The class of each element that a lesson has to introduce.
-const ELEMENTS: [(Detail, &str); 6] = [
-    (Detail::Waits, "timer"),
-    (Detail::Count, "tallied"),
-    (Detail::Count, "total"),
-    (Detail::Terms, "bdg"),
-    (Detail::Heartbeats, "beat"),
-    (Detail::Logs, "log-row"),
+const ELEMENTS: [(PicturePart, &str); 6] = [
+    (PicturePart::Timers, "timer"),
+    (PicturePart::Count, "tallied"),
+    (PicturePart::Count, "total"),
+    (PicturePart::Terms, "bdg"),
+    (PicturePart::Heartbeats, "beat"),
+    (PicturePart::Logs, "log-row"),
 ];
 
 pub fn draw(player: &LessonPlayer, session: &Session, (width, height): (u32, u32)) -> Vec<Shape> {
@@ -47,7 +46,7 @@ pub fn visit(ending: &str, mut look: impl FnMut(&str, Kind, &LessonPlayer, &Sess
     for (_, source) in COURSE
         .lessons
         .iter()
-        .filter(|(_, it)| it.lesson.overview().is_some() && it.lesson.id.ends_with(ending))
+        .filter(|(_, it)| it.lesson.parts[0].has_captions && it.lesson.id.ends_with(ending))
     {
         let lesson = Rc::new(source.lesson.clone());
         for part in (0..lesson.own_parts()).filter(|part| !lesson.has_multi_raft(*part)) {
@@ -115,7 +114,7 @@ fn an_element_is_drawn_only_once_it_has_been_introduced() {
         let has = |class| shapes.iter().any(|it| it.class.split(' ').any(|own| own == class));
         let is_register = session.protocol() == "register";
         for (detail, class) in ELEMENTS.into_iter().filter(|(_, class)| has(*class)) {
-            let is_store = is_register && detail == Detail::Logs;
+            let is_store = is_register && detail == PicturePart::Logs;
             assert!(player.has_introduced(detail) || is_store, "{name} draws {class}");
             seen.push(class);
         }

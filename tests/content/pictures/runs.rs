@@ -1,11 +1,12 @@
 //! The runs whose pictures are checked, and the sizes at which each is shown.
 
 use crate::content::lessons::COURSE;
+use quorarium_core::lesson::Lesson;
 use quorarium_core::lesson::player::{LessonPlayer, Pending, perform};
-use quorarium_core::lesson::{Detail, Lesson};
 use quorarium_core::picture::Frame;
 use quorarium_core::picture::parts::layout::Beside;
 use quorarium_core::picture::spec::PictureSpec;
+use quorarium_core::scenario::picture_parts::PicturePart;
 use quorarium_core::scenario::presets::{LECTURES, PRESETS};
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::open::open_within;
@@ -112,7 +113,7 @@ fn slide(text: &str) -> Run {
 fn part(lesson: &Rc<Lesson>, number: usize) -> Run {
     let (mut player, mut session) = LessonPlayer::enter(lesson.clone(), number).unwrap();
     let hides = &lesson.parts[number].hides;
-    let hidden: String = hides.iter().map(|it| format!(" no-{}", it.name())).collect();
+    let hidden: String = hides.iter().map(|it| format!(" no-{}", it.introduced_as())).collect();
     let mut stretches = Vec::new();
     loop {
         let (first, emphasis, pending) =
@@ -127,7 +128,7 @@ fn part(lesson: &Rc<Lesson>, number: usize) -> Run {
             }
             Pending::Nothing => {}
         }
-        let hides_count = hides.contains(&Detail::Count) || emphasis.hides_count();
+        let hides_count = hides.contains(&PicturePart::Count) || emphasis.hides_count();
         stretches.push(Stretch {
             steps: first.min(session.position())..=session.position(),
             emphasis,

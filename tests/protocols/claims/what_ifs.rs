@@ -11,7 +11,7 @@ use crate::support::files::files_below;
 use crate::support::generated;
 use quorarium::web::lab::state::{LabState, fresh_text};
 use quorarium_core::explain::stall::{Span, WhatIf, Wording};
-use quorarium_core::lesson::course::{Overview, is_core};
+use quorarium_core::lesson::course::is_core;
 use quorarium_core::lesson::player::{LessonPlayer, perform};
 use quorarium_core::lesson::reading::Reading;
 use quorarium_core::lesson::{Lesson, compile};
@@ -81,9 +81,8 @@ impl Stop {
             true => player.next_write(&session),
             false => player.next_value(&session),
         });
-        let is_overview = |player: &LessonPlayer| {
-            Overview::ALL.iter().any(|overview| overview.id == player.lesson().id)
-        };
+        let is_overview =
+            |player: &LessonPlayer| player.lesson().settings.wording == Wording::Everyday;
         let wording = match player {
             Some(player) if is_overview(player) => Wording::Everyday,
             Some(player) if player.shows_latency() => Wording::Timed,
@@ -96,7 +95,7 @@ impl Stop {
         }
         let span = session.play_out(span, asked.as_deref());
         let told = session.what_if(span, wording);
-        let names = player.into_iter().flat_map(|player| player.lesson().names());
+        let names = player.into_iter().flat_map(|player| &player.lesson().settings.names);
         Some(Played {
             session,
             before,

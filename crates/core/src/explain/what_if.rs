@@ -36,6 +36,7 @@ use finding::{Finding, Weight};
 use quorarium_engine::protocol::profile::Workload;
 use quorarium_engine::protocol::time::Micros;
 use quorarium_engine::sim::action::Action;
+use serde::{Deserialize, Serialize};
 
 /// A stall is shown for this long or for this many steps, which is enough for a failed election or a retry.
 const STALL_SHOWN: Micros = Micros::from_millis(400);
@@ -57,13 +58,15 @@ pub struct Span {
 }
 
 /// The words that the reader knows.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
 pub enum Wording {
     /// Everyday words, for a lesson that has yet to teach what "committed" means.
     Everyday,
     #[default]
     Technical,
-    /// Technical words and the time that a write takes, for a lesson that shows the latency.
+    /// Technical words and the time that a write takes, wherever a lesson shows the latency.
+    #[serde(skip)]
     Timed,
 }
 

@@ -158,7 +158,7 @@ impl LessonPlayer {
         let mut all = Vec::from_iter(solutions.filter_map(content));
         let is_new = |wanted: &&String| !sent.contains(wanted);
         if run.proposers().is_empty() {
-            return all.iter().chain(&self.style.writes).find(is_new).cloned();
+            return all.iter().chain(&self.lesson.settings.writes).find(is_new).cloned();
         }
         all.iter().find(is_new).cloned().or(all.pop()).or_else(|| self.next_value(run))
     }

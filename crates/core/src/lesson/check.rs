@@ -222,8 +222,8 @@ fn play(
     let mut looked = 0;
     loop {
         // Several stops can share a pause of the script, each with its own picture.
-        if player.style().checks_each_caption {
-            let stops = player.lesson().parts[player.part()].numbered_stops();
+        if player.own_part().has_captions {
+            let stops = player.own_part().numbered_stops();
             for stop in stops.iter().filter(|it| it.end > looked && player.has_reached(it)) {
                 pictures.observe(&player.up_to(stop.end), session);
             }
@@ -250,8 +250,10 @@ fn solve(
 ) -> Result<(), PlayError> {
     let errors = |player: &LessonPlayer, session: &dyn Simulation| -> Vec<(usize, String)> {
         let error = |goal: &Goal| {
-            let mut ways = goal.task.ways_to_lose().into_iter();
-            ways.find_map(|(lost, _)| lost.parse::<Condition>().ok()?.holds(session.facts()).err())
+            let mut ways = goal.task.lost.iter();
+            ways.find_map(|way| {
+                way.condition.parse::<Condition>().ok()?.holds(session.facts()).err()
+            })
         };
         player.goals().filter_map(|(block, goal)| Some((block, error(goal)?))).collect()
     };
@@ -316,9 +318,7 @@ fn look(
     for (block, seen) in player.seen().iter().enumerate().skip(*looked) {
         if let ShownBlock::Plain(Block::Picture(picture)) = seen
             && let Some(scene) = scene.as_ref()
-            && let Err(message) = picture
-                .emphasis()
-                .and_then(|it| it.tallied().unknown_node(scene).map_or(Ok(()), Err))
+            && let Some(message) = picture.emphasis().tallied().unknown_node(scene)
         {
             let error = Diagnostic::of_line(1, message);
             wrong.push(PlayError { part: player.part(), block: Some(block), error });

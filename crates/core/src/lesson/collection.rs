@@ -1,12 +1,15 @@
 //! Assembles the lessons of a folder, and resolves the links and glossary terms that they share.
 
+use super::Picture;
 use super::compile::{Source, from_toml, lines, read_with};
 use super::course::{Listed, Outline};
 use super::path::LearningPath;
 use super::path::read::{PathText, resolve};
 use super::prose::LinkTarget;
-use super::{Block, Detail, GlossaryTerm, Lesson, Part, Place};
+use super::{Block, GlossaryTerm, Lesson, Part, Place};
 use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::picture_parts::Parts;
+use crate::scenario::picture_parts::PicturePart;
 use crate::scenario::word::did_you_mean;
 use crate::text::{natural_order, normalize, straighten_toml};
 use crate::tools::exercise::catalog::EXERCISE_LESSONS;
@@ -261,10 +264,11 @@ impl Collection {
 
     /// Hides each detail in all parts before the one that introduces it.
     fn hide_what_comes_later(&mut self) {
-        let shown = |lesson: &Lesson, part: usize| -> Vec<Detail> {
-            let own_details = lesson.style(part).own_details;
-            let introduced = lesson.parts[part].blocks.iter().flat_map(Block::introduces);
-            introduced.filter(|detail| !own_details.contains(detail)).collect()
+        let shown = |lesson: &Lesson, part: usize| -> Vec<PicturePart> {
+            // Captions introduce the parts of the plain picture for their own lesson alone.
+            let Part { blocks, has_captions, .. } = &lesson.parts[part];
+            let introduced = blocks.iter().flat_map(Block::introduces);
+            introduced.filter(|part| !(*has_captions && Parts::TAUGHT.has(*part))).collect()
         };
         let mut hidden = Vec::new();
         for (_, Source { lesson, .. }) in &self.lessons {
@@ -325,6 +329,8 @@ impl Collection {
             for question in taken {
                 let mut part = lesson.parts[question].clone();
                 part.hides = later.parts.first().map(|part| part.hides.clone()).unwrap_or_default();
+                // The question stands among the parts of another lesson, so it is prose and chooses its own picture.
+                (part.has_captions, part.has_plain_picture) = (false, false);
                 later.parts.push(part);
             }
             let is_new = |term: &&GlossaryTerm| !later.terms.contains(term);
@@ -435,7 +441,10 @@ impl Collection {
             for ((part, model), lines) in lesson.parts.iter_mut().zip(&original.parts).zip(&*lines)
             {
                 part.hides.clone_from(&model.hides);
-                if script(part) != script(model) || plan(part) != plan(model) {
+                if script(part) != script(model)
+                    || plan(part) != plan(model)
+                    || !pictures(part).eq(pictures(model))
+                {
                     complain(
                         lines.heading,
                         format!(
@@ -472,12 +481,13 @@ fn script(part: &Part) -> Vec<&str> {
                 all.extend(holds.into_iter().chain([&*predict.until]));
             }
             Block::Do(goal) => {
-                all.extend(goal.ways_to_stall().into_iter().map(|(condition, _)| condition));
+                all.extend(goal.stalled.iter().map(|way| &*way.condition));
                 let buttons = goal.buttons.iter().map(|(_, moves)| moves);
                 all.extend(
                     buttons
                         .chain(&goal.allows)
-                        .chain([&goal.check, &goal.lost, &goal.solution])
+                        .chain([&goal.check, &goal.solution])
+                        .chain(goal.lost.iter().map(|way| &way.condition))
                         .map(String::as_str),
                 );
             }
@@ -486,13 +496,17 @@ fn script(part: &Part) -> Vec<&str> {
             }
             Block::Slider(slider) => all.extend(slider.values.iter().map(|it| &*it.statements)),
             Block::Controls(controls) => all.extend(controls.iter().map(|it| it.name())),
-            Block::Picture(picture) => {
-                all.extend(picture.show.iter().chain([&picture.count]).map(String::as_str));
-            }
             _ => {}
         }
     }
     all
+}
+
+fn pictures(part: &Part) -> impl Iterator<Item = &Picture> {
+    part.blocks.iter().filter_map(|block| match block {
+        Block::Picture(picture) => Some(picture),
+        _ => None,
+    })
 }
 
 fn plan(part: &Part) -> Option<&Plan> {

@@ -206,6 +206,7 @@ pub(crate) fn read_with(text: &str, beside: Beside) -> Result<Source, Vec<Diagno
                 .collect(),
             parts,
             recalls: Vec::new(),
+            settings: reader.settings,
         },
         lines: lines_of_parts,
         refers,

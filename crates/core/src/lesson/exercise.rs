@@ -1,7 +1,6 @@
 //! The part of a lesson in which the learner fixes or writes a node.
 
 pub mod links;
-pub(super) mod packing;
 mod solution;
 
 pub use solution::{CodeSolution, solution_file, without_solution_line};

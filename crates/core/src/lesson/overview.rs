@@ -1,14 +1,6 @@
-//! A lesson whose text is a series of short captions, and the numbers by which links name the places in a part.
+//! The numbers by which links name the places in a part, and the blocks that make up a caption.
 
 use super::{Block, Part};
-use serde::{Deserialize, Serialize};
-
-/// The settings of a lesson that is shown one caption at a time.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Overview {
-    /// Words of the scenario, such as `c1`, each with the name that the picture displays in its place.
-    pub names: Vec<(String, String)>,
-}
 
 /// A place in a part that `?stop=` can name. Released links fix this numbering, so it does not follow the player's passages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

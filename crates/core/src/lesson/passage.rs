@@ -70,7 +70,7 @@ impl Lesson {
     fn divide(&self, part: usize, has_line: bool) -> Vec<Passage> {
         let mut divider = Divider {
             blocks: &self.parts[part].blocks,
-            has_captions: self.style(part).has_captions,
+            has_captions: self.parts[part].has_captions,
             has_line,
             passages: Vec::new(),
             has_moved: true,
@@ -98,7 +98,7 @@ impl Lesson {
                 && self.divide(part, true).chunk_by(|_, next| !next.opens_stop).all(is_brief)
                 && !self.has_multi_raft(part)
         };
-        self.style(part).has_captions && (0..self.own_parts()).all(fits)
+        self.parts[part].has_captions && (0..self.own_parts()).all(fits)
     }
 }
 

@@ -25,7 +25,7 @@ pub use setback::{Repair, Setback};
 pub use view::{Goal, Outcome, Pending, PlayError, Question, ShownBlock};
 
 use super::prose::{Text, filled, plain};
-use super::{Block, Lesson, Predict, Style, challenge};
+use super::{Block, Lesson, Part, Predict, challenge};
 use crate::picture::spec::reserved::Reserved;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
@@ -44,7 +44,6 @@ use std::rc::Rc;
 pub struct LessonPlayer {
     pub(super) lesson: Rc<Lesson>,
     pub(super) part: usize,
-    pub(super) style: Style,
     seen: Vec<ShownBlock>,
     /// The indexes of the goals in `seen`, which would otherwise be searched for every block that is shown.
     pub(super) goals: Vec<usize>,
@@ -125,7 +124,6 @@ impl LessonPlayer {
         session: &mut dyn Simulation,
     ) -> Result<LessonPlayer, PlayError> {
         let mut player = LessonPlayer {
-            style: lesson.style(part),
             lesson,
             part,
             seen: Vec::new(),
@@ -194,9 +192,9 @@ impl LessonPlayer {
         self.part
     }
 
-    /// How the part is told and drawn.
-    pub fn style(&self) -> &Style {
-        &self.style
+    /// The part that is played.
+    pub fn own_part(&self) -> &Part {
+        &self.lesson.parts[self.part]
     }
 
     /// The blocks that are shown.
@@ -422,14 +420,15 @@ impl LessonPlayer {
     /// Reports a first goal whose `stalled` conditions cannot be evaluated, or hold from the start.
     fn check_stalls(&mut self, session: &dyn Simulation) {
         let Some((block, goal)) = self.goals().next() else { return };
-        let mut ways = goal.task.ways_to_stall().into_iter();
-        let message = ways.find_map(|(stalled, _)| match holds(stalled, session) {
+        let message = goal.task.stalled.iter().find_map(|way| {
+            match holds(&way.condition, session) {
             Ok(false) => None,
             Ok(true) => Some(
                 "the goal's `stalled` condition is already true before the reader does anything"
                     .to_string(),
             ),
             Err(message) => Some(format!("cannot evaluate `stalled`: {message}")),
+        }
         });
         message.into_iter().for_each(|message| self.complain(block, message));
     }
@@ -472,8 +471,8 @@ impl LessonPlayer {
                 task.goal = filled(&task.goal, facts, &mut wrong);
                 // The reading and the reasons are filled in each time they are needed. These calls only check for errors.
                 filled(&task.reading, facts, &mut wrong);
-                for (_, reason) in &task.reasons {
-                    filled(reason, facts, &mut wrong);
+                for way in task.lost.iter().chain(&task.stalled) {
+                    filled(&way.reason, facts, &mut wrong);
                 }
                 for hint in &mut task.hints {
                     *hint = filled(hint, facts, &mut wrong);
@@ -526,10 +525,13 @@ impl LessonPlayer {
                 goal.is_reached = true;
                 self.reached.push((*block, session.point()));
             }
-            let ways = if goal.is_reached { Vec::new() } else { goal.task.ways_to_lose() };
-            let lost = ways.iter().find(|(lost, _)| holds(lost, session) == Ok(true));
+            let lost = goal
+                .task
+                .lost
+                .iter()
+                .find(|way| !goal.is_reached && holds(&way.condition, session) == Ok(true));
             let _names = session.use_names();
-            let reason = lost.map(|(_, reason)| filled(reason, session.facts(), &mut Vec::new()));
+            let reason = lost.map(|way| filled(&way.reason, session.facts(), &mut Vec::new()));
             (goal.is_lost, goal.reason) = (lost.is_some(), reason.unwrap_or_default());
         }
         if is_new {

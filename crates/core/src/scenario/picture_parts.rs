@@ -1,7 +1,9 @@
-//! The parts of the plain picture. Scenarios and lessons choose among the same ones, by the same words.
+//! The parts of a picture. Scenarios and lessons choose among the same ones, by the same words.
 
-/// Something that the plain picture can draw or leave out.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+use serde::{Deserialize, Serialize};
+
+/// Something that a picture can draw or leave out. Compiled lessons store parts by their positions, so a new one goes at the end.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PicturePart {
     Clients,
     Roles,
@@ -67,6 +69,18 @@ pub enum PicturePart {
     Configurations,
     /// The writes that wait at the leader and those in flight, with the throughput and the latency.
     Pipe,
+
+    // The plain picture never has these. Around the full one, a course hides them until it introduces them.
+    /// Time, and the buttons that step and play.
+    Clock,
+    Timeline,
+    /// The views beside the stage.
+    Views,
+    Invariants,
+    /// The timestamps of a register.
+    Stamps,
+    /// The phases of a new epoch.
+    Phases,
 }
 
 impl PicturePart {
@@ -91,6 +105,24 @@ impl PicturePart {
         (PicturePart::Machines, "machines"),
         (PicturePart::Configurations, "configurations"),
         (PicturePart::Pipe, "pipe"),
+    ];
+
+    /// The parts that a lesson can introduce, each with its word there and in style sheets. Their sentences come in this order,
+    /// and the stored formats 4 to 9 depend on it too.
+    pub const INTRODUCED: &[(PicturePart, &str)] = &[
+        (PicturePart::Count, "count"),
+        (PicturePart::Clock, "clock"),
+        (PicturePart::Timeline, "timeline"),
+        (PicturePart::Views, "views"),
+        (PicturePart::Invariants, "invariants"),
+        (PicturePart::Timers, "waits"),
+        (PicturePart::Stamps, "stamps"),
+        (PicturePart::Terms, "terms"),
+        (PicturePart::Phases, "phases"),
+        (PicturePart::Logs, "logs"),
+        (PicturePart::Roles, "roles"),
+        (PicturePart::Heartbeats, "heartbeats"),
+        (PicturePart::Indexes, "indexes"),
     ];
 
     /// The parts that draw what a cluster is used for or what happens to it, in place of the logs. A picture has at most one of them.
@@ -142,13 +174,29 @@ impl PicturePart {
         PicturePart::NAMED.iter().find(|(_, name)| *name == word).map(|(part, _)| *part)
     }
 
+    /// The part that a word of a lesson stands for.
+    pub(crate) fn in_lesson(word: &str) -> Option<PicturePart> {
+        let mut all = PicturePart::INTRODUCED.iter().chain(PicturePart::NAMED);
+        all.find(|(_, name)| *name == word).map(|(part, _)| *part)
+    }
+
+    /// True if a lesson's `picture` block can show or hide it.
+    pub(crate) fn is_optional(self) -> bool {
+        self == PicturePart::Count || !self.word().is_empty()
+    }
+
+    /// The word with which a lesson introduces it, which is empty if none can.
+    pub fn introduced_as(self) -> &'static str {
+        PicturePart::INTRODUCED.iter().find(|(part, _)| *part == self).map_or("", |(_, word)| word)
+    }
+
     pub(crate) fn words() -> impl Iterator<Item = &'static str> {
         PicturePart::NAMED.iter().map(|(_, word)| *word)
     }
 }
 
 /// A set of parts.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Parts(u64);
 
 impl Parts {
@@ -165,6 +213,17 @@ impl Parts {
     pub(crate) const PLAIN: Parts =
         Parts::BASIC.and(Parts::of(&[PicturePart::Roles, PicturePart::Logs, PicturePart::Key]));
 
+    /// What the plain picture of a lesson lacks until that lesson has introduced it.
+    pub(crate) const TAUGHT: Parts = Parts::of(&[
+        PicturePart::Count,
+        PicturePart::Timers,
+        PicturePart::Terms,
+        PicturePart::Logs,
+        PicturePart::Roles,
+        PicturePart::Heartbeats,
+        PicturePart::Indexes,
+    ]);
+
     pub(crate) const fn of(parts: &[PicturePart]) -> Parts {
         match parts {
             [] => Parts(0),
@@ -175,6 +234,11 @@ impl Parts {
     /// The parts of both sets.
     pub(crate) const fn and(self, other: Parts) -> Parts {
         Parts(self.0 | other.0)
+    }
+
+    /// The parts that the other set lacks.
+    pub(crate) fn without(self, other: Parts) -> Parts {
+        Parts(self.0 & !other.0)
     }
 
     pub fn has(self, part: PicturePart) -> bool {

@@ -2,6 +2,7 @@
 
 use quorarium_engine::protocol::command::Operation;
 use quorarium_engine::protocol::headline::CountKind;
+use serde::{Deserialize, Serialize};
 
 /// The counts that can be a subject.
 pub(crate) const COUNTS: [&str; 7] =
@@ -11,10 +12,10 @@ const SUBJECTS: &str =
     "entry INDEX, entry COMMAND, message A->B, message A->B KIND or message KIND";
 
 /// What a story's stop or a lesson's picture is about.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Subject(pub(crate) Topic);
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Topic {
     /// An entry, which is named as the count of its replicas is.
     Entry(CountChoice),
@@ -27,24 +28,41 @@ pub(crate) enum Topic {
 }
 
 /// The count that an author chose.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CountChoice {
     pub counted: Counted,
     /// The name of the node whose count it is.
     pub node: Option<String>,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Counted {
     #[default]
     Auto,
     None,
-    Kind(CountKind),
+    Kind(#[serde(with = "stored_kind")] CountKind),
     Up,
     Newest,
     Index(u64),
     /// A command, as a log cell's label spells it.
     Command(String),
+}
+
+/// Stores a kind of count by its position among those that an author can choose, because the engine has no serialization.
+mod stored_kind {
+    use super::CountKind::{self, Accepts, Promises, Read, Synced, Votes};
+    use serde::{Deserialize, Deserializer, Serializer, de};
+
+    const ALL: [CountKind; 5] = [Votes, Promises, Accepts, Read, Synced];
+
+    pub fn serialize<S: Serializer>(kind: &CountKind, output: S) -> Result<S::Ok, S::Error> {
+        output.serialize_u8(ALL.iter().take_while(|known| *known != kind).count() as u8)
+    }
+
+    pub fn deserialize<'de, D: Deserializer<'de>>(input: D) -> Result<CountKind, D::Error> {
+        let kind = ALL.get(usize::from(u8::deserialize(input)?));
+        kind.copied().ok_or_else(|| de::Error::custom("unknown count"))
+    }
 }
 
 impl Subject {

@@ -18,7 +18,7 @@ fn describe(state: &mut LabState, base: PictureSpec) -> PictureSpec {
     let caption = Place::of(state).cue().map(|cue| cue.caption).filter(|_| is_at_caption);
     let mut description = PictureSpec::of_story(state.run.session(), caption, base);
     if let Some(origin) = &state.sharing.from_lesson {
-        origin.player.lesson().lend_names(&mut description);
+        description = origin.player.lesson().lend_names(description);
     }
     if state.excursion.is_what_if() && state.is_reading() {
         description = description.for_what_if();

@@ -10,9 +10,8 @@ use crate::web::lab::view::client_history::Reveals;
 use crate::web::learn::experiment::experiment;
 use crate::web::learn::figure::Figure;
 use quorarium_core::explain::stall::Wording;
-use quorarium_core::lesson::course::Overview;
+use quorarium_core::lesson::Control;
 use quorarium_core::lesson::player::{LessonPlayer, Pending, statements};
-use quorarium_core::lesson::{Control, Detail};
 use quorarium_core::link::View;
 use quorarium_core::picture::parts::target::Target;
 use quorarium_core::picture::spec::CitedEntry;
@@ -25,7 +24,8 @@ use yew::prelude::*;
 impl LabLesson {
     /// True if a figure takes the place of the logs. Only the plain picture leaves that room free.
     pub(super) fn figure_replaces_logs(&self) -> bool {
-        self.part.reading.player.style().figure_replaces_logs && self.lab.drawing.chosen.is_plain
+        self.part.reading.player.own_part().figure_replaces_logs()
+            && self.lab.drawing.chosen.is_plain
     }
 
     /// The classes with which the style sheets hide parts of the picture.
@@ -101,7 +101,7 @@ impl LabLesson {
         let names_violations = !picture.is_plain
             && !is_asking
             && !picture.hides_violations
-            && !self.part.hides(Detail::Invariants);
+            && !self.part.hides(PicturePart::Invariants);
         let broken = shown.scene.broken.iter().filter(|_| names_violations);
         let broken = Vec::from_iter(broken.map(|name| invariant::title(name)));
 
@@ -169,20 +169,19 @@ impl LabLesson {
         let (reading, session) = (&self.part.reading, state.run.session());
         let (shown, is_replaying) = (reading.shown(), state.playback.is_replaying());
 
-        let is_introduction =
-            Overview::ALL.iter().any(|overview| overview.id == self.part.lesson.id);
-
+        let wording = self.part.lesson.settings.wording;
         let mut picture = shown.picture_spec(session);
         let mut pointed_at = Vec::from_iter(self.looked_at);
         if !is_replaying && !reading.is_in_what_if() {
             pointed_at.extend(reading.pointed_at(session));
             picture.labels = reading.labels(session);
         }
-        state.hands_on.hides_timers = !picture.shows(PicturePart::Timers) && is_introduction;
-        state.hands_on.wording = match is_introduction {
-            true => Wording::Everyday,
-            false if shown.shows_latency() => Wording::Timed,
-            false => Wording::Technical,
+        state.hands_on.hides_timers =
+            !picture.shows(PicturePart::Timers) && wording == Wording::Everyday;
+        state.hands_on.wording = if wording == Wording::Technical && shown.shows_latency() {
+            Wording::Timed
+        } else {
+            wording
         };
         picture.cited_entries.extend(pointed_at.iter().filter_map(|target| match *target {
             Target::Cell(node, index) => Some(CitedEntry { node, index }),
@@ -236,7 +235,7 @@ impl LabLesson {
         let (part, shown) = (&self.part, self.part.reading.shown());
         if part.lesson.parts[part.at].shows_history() && !shown.shows_history() {
             Reveals::Nothing
-        } else if part.is_asking() && shown.picture().is_some_and(|picture| picture.offers_dots()) {
+        } else if part.is_asking() && shown.picture().is_some_and(|picture| picture.has_dots) {
             Reveals::Exercise
         } else if part.is_asking() || part.awaits_feedback(self.is_replaying()) {
             Reveals::Bars

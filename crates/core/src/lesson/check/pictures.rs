@@ -41,7 +41,7 @@ impl Pictures {
         let is_current = |seen: &ShownBlock| matches!(seen, ShownBlock::Plain(Block::Picture(it)) if std::ptr::eq(it, picture));
         if let Some(block) = player.seen().iter().position(is_current)
             && self.applied.last().is_none_or(|last| last.block != block)
-            && let Ok(emphasis) = picture.emphasis()
+            && let emphasis = picture.emphasis()
             && emphasis.tallied().unknown_node(&scene).is_none()
         {
             let no_subject = no_subject(&emphasis, &scene);

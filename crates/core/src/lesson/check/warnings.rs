@@ -106,7 +106,7 @@ impl Cluster {
         let conditions: Vec<&str> = match block {
             Block::Predict(predict) => predict.choices.iter().map(|it| &*it.holds).collect(),
             Block::Do(goal) => {
-                goal.ways_to_lose().iter().map(|it| it.0).chain([&*goal.check]).collect()
+                goal.lost.iter().map(|way| &*way.condition).chain([&*goal.check]).collect()
             }
             _ => Vec::new(),
         };

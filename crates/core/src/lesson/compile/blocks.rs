@@ -3,7 +3,7 @@
 use super::super::markdown::{self, Braces, RawBlock, RawPart};
 use super::super::player::statements;
 use super::super::prose::{LinkTarget, Prose, Text};
-use super::super::{Block, Choice, Detail, Layout, Part, Predict, has_cluster};
+use super::super::{Block, Choice, Part, Predict, Settings, has_cluster};
 use super::goal::DoText;
 use super::order::misplaced;
 use super::{Beside, BlockLines, PartLines, exercise, from_toml, lines};
@@ -14,6 +14,7 @@ use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::drawing::PictureKind;
 use crate::scenario::parse::{parse, parse_line};
 use crate::scenario::phrase::CheckVerb;
+use crate::scenario::picture_parts::PicturePart;
 use crate::scenario::statement::{Place, Statement};
 use crate::scenario::vocabulary::{Introduced, Vocabulary};
 use crate::scenario::word::did_you_mean;
@@ -26,6 +27,7 @@ use quorarium_engine::protocol::digest::Digest;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
+use std::iter::repeat_n;
 use std::ops::Range;
 use toml::Spanned;
 
@@ -90,10 +92,11 @@ pub(super) struct BlockReader<'t> {
     pub(super) previous_exercise: Option<Result<Exercise, ()>>,
     /// Whether the lesson is an overview, once its first part has been read.
     pub(super) is_overview: Option<bool>,
-    /// True if its `overview` block has neither `known` nor `writes`, like those of the releases before More.
-    pub(super) is_without_settings: bool,
-    /// What the `overview` or `column` block says, and its line.
-    pub(super) layout: Option<(Layout, u32)>,
+    pub(super) settings: Settings,
+    /// The line of the `overview` or `column` block.
+    pub(super) settings_line: Option<u32>,
+    /// The numbers of the parts that a `column` block gives the plain picture.
+    pub(super) listed_as_plain: Vec<usize>,
     /// The number of the part that is being read, from 1.
     pub(super) number: usize,
     /// The links to terms and lessons, with their lines.
@@ -123,8 +126,9 @@ impl<'t> BlockReader<'t> {
             in_exercise: false,
             previous_exercise: None,
             is_overview: None,
-            is_without_settings: false,
-            layout: None,
+            settings: Settings::default(),
+            settings_line: None,
+            listed_as_plain: Vec::new(),
             number: 0,
             refers: Vec::new(),
             wrong,
@@ -159,6 +163,13 @@ impl BlockReader<'_> {
                     self.proof_read(&prose, line);
                     (Block::Prose(prose), line)
                 }
+                RawBlock::Fence(word, text) if word == "overview" || word == "column" => {
+                    let places = self.read_settings(&word, &text, line);
+                    blocks.extend(repeat_n(Block::Blank, places));
+                    lines_of_blocks
+                        .extend(repeat_n(BlockLines { begins: line, statements: line }, places));
+                    continue;
+                }
                 RawBlock::Fence(word, text) => match self.fence(&word, &text, line, &blocks) {
                     Some(block) => block,
                     None => continue,
@@ -167,11 +178,8 @@ impl BlockReader<'_> {
             if let Some(message) = misplaced(&block, &blocks) {
                 self.complain(line, message);
             }
-            let settings = self.settings_after(&block);
-            for block in [block].into_iter().chain(settings) {
-                blocks.push(block);
-                lines_of_blocks.push(BlockLines { begins: line, statements });
-            }
+            lines_of_blocks.push(BlockLines { begins: line, statements });
+            blocks.push(block);
         }
         if blocks.is_empty() {
             self.complain(raw.line, format!("the part \"{}\" is empty", raw.title));
@@ -183,7 +191,10 @@ impl BlockReader<'_> {
             self.complain(lines_of_blocks[turn].begins, message);
         }
         self.check_overview(&blocks, &lines_of_blocks, raw.line);
-        let part = Part { title: raw.title, blocks, hides: Vec::new() };
+        let has_captions = self.is_overview == Some(true);
+        let has_plain_picture = has_captions || self.is_listed_as_plain();
+        let part =
+            Part { title: raw.title, blocks, hides: Vec::new(), has_captions, has_plain_picture };
         (part, PartLines { heading: raw.line, blocks: lines_of_blocks, exercise: None })
     }
 
@@ -208,8 +219,6 @@ impl BlockReader<'_> {
             "headline" => Some((self.headline(text, line), line)),
             "controls" => Some((self.controls(text, line), line)),
             "diagram" => Some((self.diagram(text.trim(), line), line)),
-            "overview" => self.toml(text, line).map(|read| (self.overview(read, line), line)),
-            "column" => self.toml(text, line).map(|read| (self.column(read, line), line)),
             "note" => {
                 let notes = markdown::prose(
                     text,
@@ -237,15 +246,7 @@ impl BlockReader<'_> {
                 }
                 Some((Block::Experiment(text.to_string()), line))
             }
-            "shows" => {
-                let read: BTreeMap<Spanned<Detail>, String> = self.toml(text, line)?;
-                let at = |span: Range<usize>| line + 1 + lines(text, span.start);
-                let shown = read.into_iter().map(|(detail, says)| {
-                    let line = at(detail.span());
-                    (detail.into_inner(), self.text(&says, line))
-                });
-                Some((Block::Shows(shown.collect()), line))
-            }
+            "shows" => self.toml(text, line).map(|read| (self.shows(read, text, line), line)),
             "quorums" => {
                 if !text.trim().is_empty() {
                     self.complain(
@@ -277,6 +278,20 @@ impl BlockReader<'_> {
     /// Parses the TOML of the block that begins on a line.
     pub(super) fn toml<T: DeserializeOwned>(&mut self, text: &str, line: u32) -> Option<T> {
         from_toml(text, line + 1).map_err(|wrong| self.wrong.push(wrong)).ok()
+    }
+
+    fn shows(&mut self, read: BTreeMap<Spanned<String>, String>, text: &str, line: u32) -> Block {
+        let mut shown = Vec::new();
+        for (word, says) in read {
+            let line = line + 1 + lines(text, word.span().start);
+            let says = self.text(&says, line);
+            shown.extend(self.introduced_part(word.get_ref(), line).map(|part| (part, says)));
+        }
+
+        shown.sort_by_key(|(part, _)| {
+            PicturePart::INTRODUCED.iter().position(|(known, _)| known == part)
+        });
+        Block::Shows(shown)
     }
 
     fn remember(&mut self, text: &str, line: u32) -> Block {

@@ -115,7 +115,7 @@ impl BlockReader<'_> {
         }
         let placed = |(line, block)| (BlockLines { begins: line, statements: line }, block);
         let (lines_of_blocks, blocks) = blocks.into_iter().map(placed).unzip();
-        let part = Part { title: raw.title, blocks, hides: Vec::new() };
+        let part = Part { title: raw.title, blocks, ..Part::default() };
         (part, PartLines { heading: raw.line, blocks: lines_of_blocks, exercise: lines })
     }
 

@@ -4,6 +4,7 @@ use super::super::prose::Text;
 use super::super::{Block, Do};
 use super::blocks::{BlockReader, before_statements};
 use super::lines;
+use crate::lesson::Failure;
 use crate::scenario::grammar;
 use serde::de::value::SeqAccessDeserializer;
 use serde::de::{Error, SeqAccess, Visitor};
@@ -79,12 +80,8 @@ impl BlockReader<'_> {
         let before = before_statements(&read.solution, text, line);
         self.moves(read.solution.get_ref(), before);
         self.condition(read.check.get_ref(), at(read.check.span()));
-        let (lost, mut reasons) = read.lost.map(|it| self.lost(it, &at)).unwrap_or_default();
-        // The reasons for a stall follow those of `lost`, so the format of compiled lessons stays the same.
-        if reasons.is_empty() && !lost.is_empty() && !read.stalled.is_empty() {
-            reasons.push((lost.clone(), Text::new()));
-        }
-        reasons.extend(self.reasons(read.stalled, "the attempt is stalled", &at));
+        let lost = read.lost.map(|it| self.lost(it, &at)).unwrap_or_default();
+        let stalled = self.reasons(read.stalled, "the attempt is stalled", &at);
         let goal = self.text(read.goal.get_ref(), at(read.goal.span()));
         let hints = read
             .hints
@@ -109,6 +106,7 @@ impl BlockReader<'_> {
             goal,
             check: read.check.into_inner(),
             lost,
+            stalled,
             hints,
             solution: read.solution.into_inner(),
             focus: read.focus,
@@ -116,31 +114,23 @@ impl BlockReader<'_> {
             buttons,
             allows: read.allows.into_iter().map(Spanned::into_inner).collect(),
             reading,
-            reasons,
         };
         (Block::Do(task), before)
     }
 
-    /// The whole condition under which a goal is lost, and its alternatives with their reasons.
-    fn lost(
-        &mut self,
-        read: Spanned<LostText>,
-        at: &dyn Fn(Range<usize>) -> u32,
-    ) -> (String, Vec<(String, Text)>) {
+    /// The ways in which a goal is lost.
+    fn lost(&mut self, read: Spanned<LostText>, at: &dyn Fn(Range<usize>) -> u32) -> Vec<Failure> {
         let line = at(read.span());
-        let pairs = match read.into_inner() {
-            LostText::Reasons(pairs) => pairs,
-            LostText::Condition(condition) => {
-                if !condition.is_empty() {
-                    self.condition(&condition, line);
-                }
-                return (condition, Vec::new());
+        match read.into_inner() {
+            LostText::Reasons(pairs) => {
+                self.reasons(pairs, "the goal can no longer be reached", at)
             }
-        };
-        let reasons = self.reasons(pairs, "the goal can no longer be reached", at);
-        // `or` binds loosest, so the alternatives need no parentheses.
-        let conditions: Vec<&str> = reasons.iter().map(|(condition, _)| &**condition).collect();
-        (conditions.join(" or "), reasons)
+            LostText::Condition(condition) if condition.is_empty() => Vec::new(),
+            LostText::Condition(condition) => {
+                self.condition(&condition, line);
+                vec![Failure { condition, reason: Text::new() }]
+            }
+        }
     }
 
     /// Compiles conditions with their reasons, which have to explain `outcome`.
@@ -149,7 +139,7 @@ impl BlockReader<'_> {
         pairs: Pairs,
         outcome: &str,
         at: &dyn Fn(Range<usize>) -> u32,
-    ) -> Vec<(String, Text)> {
+    ) -> Vec<Failure> {
         let mut reasons = Vec::new();
         for (condition, reason) in pairs {
             self.condition(condition.get_ref(), at(condition.span()));
@@ -160,7 +150,8 @@ impl BlockReader<'_> {
                 );
                 continue;
             }
-            reasons.push((condition.into_inner(), self.text(reason.get_ref(), at(reason.span()))));
+            let reason = self.text(reason.get_ref(), at(reason.span()));
+            reasons.push(Failure { condition: condition.into_inner(), reason });
         }
         reasons
     }

@@ -1,82 +1,117 @@
 //! Compiles the blocks `overview` and `column`, and checks that each text of an overview belongs to a caption.
 
 use super::super::overview::belongs_to_caption;
-use super::super::{Block, Detail, Layout};
+use super::super::{Block, Settings};
 use super::BlockLines;
 use super::blocks::BlockReader;
-use crate::lesson::overview::Overview;
-use crate::lesson::style::PERSON;
+use crate::explain::stall::Wording;
+use crate::scenario::picture_parts::{Parts, PicturePart};
+use crate::scenario::word::did_you_mean;
 use crate::session::resolving::resolve::client_of;
 use quorarium_engine::wording::and_list;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
+/// The full picture cannot do without these parts, so running prose cannot introduce them.
+const ALWAYS_IN_FULL: Parts = Parts::of(&[
+    PicturePart::Logs,
+    PicturePart::Roles,
+    PicturePart::Heartbeats,
+    PicturePart::Indexes,
+]);
+
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct OverviewText {
+struct OverviewText {
     #[serde(default)]
     names: BTreeMap<String, String>,
     #[serde(default)]
     people: Vec<String>,
-    known: Option<Vec<Detail>>,
+    known: Option<Vec<String>>,
     #[serde(default)]
     writes: Vec<String>,
+    #[serde(default)]
+    wording: Wording,
 }
 
+/// A `column` block gives settings to running prose.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct ColumnText {
+struct ColumnText {
     #[serde(default)]
-    known: Vec<Detail>,
+    known: Vec<String>,
     #[serde(default)]
     plain: Vec<usize>,
 }
 
 impl BlockReader<'_> {
-    pub(super) fn overview(&mut self, text: OverviewText, line: u32) -> Block {
-        for command in &text.writes {
+    /// Reads an `overview` or a `column` block. Returns the number of positions that it takes among the part's blocks.
+    pub(super) fn read_settings(&mut self, word: &str, text: &str, line: u32) -> usize {
+        if self.number > 1 {
+            self.complain(line, format!("only a lesson's first part can have this {word} block"));
+        } else if self.settings_line.replace(line).is_some() {
+            self.complain(line, "a lesson has one column or overview block: remove this one");
+        }
+
+        if word == "overview" {
+            return self.toml(text, line).map_or(0, |read| self.overview(read, line));
+        }
+        if let Some(ColumnText { known, plain }) = self.toml(text, line) {
+            (self.settings.known, self.listed_as_plain) = (self.known(&known, line + 1), plain);
+        }
+        1
+    }
+
+    fn overview(&mut self, text: OverviewText, line: u32) -> usize {
+        let OverviewText { names, people, known, writes, wording } = text;
+        for command in &writes {
             self.moves(&format!("request {command}"), line);
         }
-        self.is_without_settings = text.known.is_none() && text.writes.is_empty();
-        let known = text.known.unwrap_or_default();
-        self.set_layout(Layout { known, writes: text.writes, plain: Vec::new() }, line);
-        self.is_overview.get_or_insert(true);
-
-        if let Some(stranger) = text.people.iter().find(|name| client_of(name).is_none()) {
+        if let Some(stranger) = people.iter().find(|name| client_of(name).is_none()) {
             self.complain(
                 line + 1,
                 format!("`people` can list only clients such as c1, but not \"{stranger}\""),
             );
         }
-        let people = text.people.into_iter().map(|client| (PERSON.to_string(), client));
-        Block::Overview(Overview { names: text.names.into_iter().chain(people).collect() })
+
+        // Saved work and links have counted a second block for these two keys, and must find the later blocks in the same places.
+        let places = if known.is_some() || !writes.is_empty() { 2 } else { 1 };
+        let known = self.known(&known.unwrap_or_default(), line + 1);
+        self.settings =
+            Settings { names: names.into_iter().collect(), people, known, writes, wording };
+        self.is_overview.get_or_insert(true);
+        places
     }
 
-    pub(super) fn column(&mut self, text: ColumnText, line: u32) -> Block {
-        if self.number > 1 || self.layout.is_some() {
+    fn known(&mut self, words: &[String], line: u32) -> Parts {
+        let mut known = Parts::default();
+        for word in words {
+            match self.introduced_part(word, line) {
+                Some(part) if Parts::TAUGHT.has(part) => known.set(part, true),
+                Some(_) => {
+                    let taught =
+                        PicturePart::INTRODUCED.iter().filter(|(part, _)| Parts::TAUGHT.has(*part));
+                    let all = and_list(taught.map(|(_, word)| *word));
+                    self.complain(line, format!("`known` can list {all}, but not {word}"));
+                }
+                None => {}
+            }
+        }
+        known
+    }
+
+    /// The part of the picture that a word of `shows` or `known` names.
+    pub(super) fn introduced_part(&mut self, word: &str, line: u32) -> Option<PicturePart> {
+        let part = PicturePart::in_lesson(word).filter(|part| !part.introduced_as().is_empty());
+        if part.is_none() {
+            let all = Vec::from_iter(PicturePart::INTRODUCED.iter().map(|(_, word)| *word));
+            let (listed, meant) = (all.join(", "), did_you_mean(word, all));
             self.complain(
                 line,
-                "a lesson has one column or overview block, in its first part: remove this one",
+                format!("a lesson can introduce {listed}, but not \"{word}\"{meant}"),
             );
         }
-        let layout = Layout { known: text.known, writes: Vec::new(), plain: text.plain };
-        self.set_layout(layout.clone(), line);
-        Block::Layout(layout)
-    }
-
-    fn set_layout(&mut self, layout: Layout, line: u32) {
-        if let Some(detail) = layout.known.iter().find(|it| !Detail::IN_OVERVIEW.contains(it)) {
-            let all = and_list(Detail::IN_OVERVIEW.iter().map(|it| it.name()));
-            self.complain(line + 1, format!("`known` can list {all}, but not {}", detail.name()));
-        }
-        self.layout = Some((layout, line));
-    }
-
-    /// An overview's further settings have a block of their own, because the compiled form of [`Overview`] is fixed.
-    pub(super) fn settings_after(&self, block: &Block) -> Option<Block> {
-        let (layout, _) = self.layout.clone()?;
-        (matches!(block, Block::Overview(_)) && !self.is_without_settings)
-            .then_some(Block::Layout(layout))
+        part
     }
 
     /// True if the present part has the plain picture, unless its scenario chooses another.
@@ -84,13 +119,13 @@ impl BlockReader<'_> {
         (self.is_overview == Some(true) && !self.is_on_multi_raft()) || self.is_listed_as_plain()
     }
 
-    fn is_listed_as_plain(&self) -> bool {
-        self.layout.as_ref().is_some_and(|(layout, _)| layout.plain.contains(&self.number))
+    pub(super) fn is_listed_as_plain(&self) -> bool {
+        self.listed_as_plain.contains(&self.number)
     }
 
     pub(super) fn check_listed_parts(&mut self, parts: usize) {
-        if let Some((layout, line)) = &self.layout
-            && let Some(number) = layout.plain.iter().find(|it| !(1..=parts).contains(*it))
+        if let Some(line) = self.settings_line
+            && let Some(number) = self.listed_as_plain.iter().find(|it| !(1..=parts).contains(*it))
         {
             self.complain(
                 line + 1,
@@ -104,20 +139,17 @@ impl BlockReader<'_> {
         let is_overview = *self.is_overview.get_or_insert(false);
 
         for (index, (block, line)) in blocks.iter().zip(lines).enumerate() {
-            let problem = match block {
-                Block::Overview(_) if self.number > 1 => {
-                    Some("only a lesson's first part can have an overview block".to_string())
-                }
-                _ if is_overview && lacks_headline(block, &blocks[..index]) => Some(
-                    "in an overview, text appears only below a headline: add a headline block above it"
-                        .to_string(),
-                ),
-                _ if is_overview => None,
-                _ => block.introduces().find(|it| !Detail::ALL.contains(it)).map(|it| {
-                    format!("only an overview hides {}: add an overview block", it.name())
-                }),
-            };
-            problem.into_iter().for_each(|it| self.complain(line.begins, it));
+            if is_overview && lacks_headline(block, &blocks[..index]) {
+                let message = "in an overview, text appears only below a headline: add a headline block above it";
+                self.complain(line.begins, message);
+            } else if !is_overview
+                && let Some(part) = block.introduces().find(|part| ALWAYS_IN_FULL.has(*part))
+            {
+                self.complain(
+                    line.begins,
+                    format!("only an overview hides {}: add an overview block", part.word()),
+                );
+            }
         }
         if self.is_listed_as_plain() && self.is_on_multi_raft() {
             self.complain(

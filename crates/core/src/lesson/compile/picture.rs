@@ -3,10 +3,9 @@
 use super::super::prose::{Inline, plain};
 use super::super::{Block, Control, Picture};
 use super::blocks::BlockReader;
-use crate::lesson::picture::ABOUT;
 use crate::picture::charts::diagram::{DIAGRAMS, Diagram};
+use crate::scenario::subject::{CountChoice, Counted};
 use crate::scenario::word::did_you_mean;
-use quorarium_engine::protocol::profile::Workload;
 use quorarium_engine::wording::and_list;
 use serde::Deserialize;
 
@@ -27,32 +26,39 @@ pub(super) struct PictureText {
 
 impl BlockReader<'_> {
     pub(super) fn picture(&mut self, text: PictureText, line: u32) -> Block {
-        // The subject is stored as an extra, so the format of compiled lessons stays the same.
-        let PictureText { count, show, hide, about } = text;
-        let mut show = self.extras(show, &hide, line + 1);
-        show.extend(about.map(|subject| format!("{ABOUT}{subject}")));
-        let picture = Picture { count, show };
-        let checked = picture.emphasis().and_then(|_| {
-            let Some(cluster) = &self.cluster else { return Ok(()) };
-            match (cluster.scene(), picture.range()) {
-                (Some(_), Some(_)) => Err("only a Multi-Raft picture can show a range".to_string()),
-                (None, _)
-                    if !picture.count.is_empty()
-                        || picture.show.iter().any(|it| !it.starts_with("range")) =>
-                {
-                    Err("a Multi-Raft picture can only show a range: write show = [\"range r1\"]"
-                        .to_string())
-                }
-                (Some(scene), _) if picture.shows_history() && scene.workload != Workload::Requests => {
-                    Err("this protocol has no reads and writes, so it has no history to show: remove \"history\""
-                        .to_string())
-                }
-                _ => Ok(()),
-            }
-        });
-        if let Err(message) = checked {
-            self.complain(line + 1, message);
+        let mut picture = Picture::default();
+        let mut errors =
+            Vec::from_iter(text.show.iter().filter_map(|words| picture.show(words).err()));
+        text.hide.iter().for_each(|word| picture.hide(word));
+        errors
+            .extend(text.about.and_then(|subject| picture.show(&format!("about {subject}")).err()));
+        match CountChoice::parse(&text.count) {
+            Ok(count) => picture.count = Some(count).filter(|_| !text.count.is_empty()),
+            Err(message) => errors.push(message),
         }
+
+        let emphasis = picture.emphasis();
+        if *emphasis.tallied() != emphasis.count && emphasis.count.counted != Counted::Auto {
+            errors.push(format!(
+                "the subject keeps the tally, so the count \"{}\" would not be shown: remove it",
+                text.count
+            ));
+        }
+        match self.cluster.as_ref().map(|cluster| cluster.scene()) {
+            Some(Some(scene)) => errors.extend(self.misfits(&picture, scene)),
+            Some(None) if !text.hide.is_empty() => {
+                errors.push("a Multi-Raft picture has no parts to hide: remove `hide`".into())
+            }
+            Some(None) if picture != (Picture { range: picture.range, ..Picture::default() }) => {
+                errors.push(
+                    "a Multi-Raft picture can only show a range: write show = [\"range r1\"]"
+                        .into(),
+                );
+            }
+            _ => {}
+        }
+
+        errors.into_iter().for_each(|message| self.complain(line + 1, message));
         Block::Picture(picture)
     }
 

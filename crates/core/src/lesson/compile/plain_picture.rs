@@ -1,26 +1,22 @@
-//! Compiles what a `picture` block shows and hides in the plain picture.
+//! Checks that a part's cluster and its kind of picture have what a `picture` block shows and hides.
 
 use super::BlockLines;
 use super::blocks::BlockReader;
 use crate::lesson::overview::Kind;
-use crate::lesson::picture::{NODE, VARIABLE, WITH, WITHOUT};
 use crate::lesson::prose::plain;
-use crate::lesson::{Block, Detail, Part};
+use crate::lesson::{Block, Part, Picture};
 use crate::picture::layouts::plain::variables::Source;
 use crate::picture::shown::ShownScene;
-use crate::picture::spec::named::log_owner;
 use crate::scenario::drawing::{PictureChoice, PictureKind};
-use crate::scenario::picture_parts;
+use crate::scenario::picture_parts::{Parts, PicturePart};
 use crate::scenario::statement::Statement;
 use crate::scenario::word::did_you_mean;
 use crate::scene::Scene;
 use crate::scene::picture_choice::subject_parts;
+use quorarium_engine::protocol::profile::Workload;
 use quorarium_engine::sim::history::AnnotationKind;
 
 const VARIABLES_MAX: usize = 2;
-
-/// The first words of the extras that the full picture has too.
-const COMMON: [&str; 7] = ["about", "index", "range", "latency", "history", "dots", "space-time"];
 
 impl BlockReader<'_> {
     /// Follows a statement that chooses the picture.
@@ -36,54 +32,38 @@ impl BlockReader<'_> {
         };
     }
 
-    /// The extras under which a picture's choices are stored.
-    pub(super) fn extras(&mut self, show: Vec<String>, hide: &[String], line: u32) -> Vec<String> {
-        if self.is_on_multi_raft() {
-            if !hide.is_empty() {
-                self.complain(line, "a Multi-Raft picture has no parts to hide: remove `hide`");
-            }
-            return show;
+    /// The errors for the choices that do not fit the cluster of this scene.
+    pub(super) fn misfits(&self, picture: &Picture, scene: Scene) -> Vec<String> {
+        let mut errors = Vec::new();
+        if picture.range.is_some() {
+            errors.push("only a Multi-Raft picture can show a range".to_string());
         }
-        if !self.is_plain() && self.chosen_picture.is_none_or(|kind| kind == PictureKind::Full) {
-            let is_plain = |word: &String| {
-                [WITH, WITHOUT, VARIABLE, NODE].iter().any(|it| word.starts_with(it))
-            };
-            if !hide.is_empty() || show.iter().any(is_plain) {
-                self.complain(line, "only the plain picture can hide or highlight its parts: add `picture plain` to the scenario, or put an overview block above this one");
-            }
-            return show;
-        }
-        let Some(scene) = self.cluster.as_ref().and_then(|it| it.scene()) else {
-            return Vec::new();
-        };
-
-        let ignores_values = self.is_without_settings;
-        let shown = show.iter().map(|word| match word.as_str() {
-            // An overview without settings may have been written for a release that ignored these two.
-            "values" | "timeouts" if ignores_values => Ok(word.clone()),
-            word => shown(word, &scene),
-        });
-        let mut extras = Vec::new();
-        for extra in shown.chain(hide.iter().map(|it| hidden(it, &scene))) {
-            match extra {
-                Ok(extra) => extras.push(extra),
-                Err(message) => self.complain(line, message),
-            }
+        if picture.shows_history() && scene.workload != Workload::Requests {
+            errors.push("this protocol has no reads and writes, so it has no history to show: remove \"history\"".to_string());
         }
 
-        let mut parts = picture_parts::Parts::default();
-        for part in show.iter().filter_map(|word| picture_parts::PicturePart::named(word)) {
-            part.add_to(&mut parts).unwrap_or_else(|message| self.complain(line, message));
+        if self.is_plain() || self.chosen_picture.is_some_and(|kind| kind != PictureKind::Full) {
+            let scene = ShownScene::of(scene);
+            errors.extend(check_shown(picture, &scene).err());
+            errors.extend(check_hidden(picture, &scene).err());
+            return errors;
         }
-        if extras.iter().filter(|it| it.starts_with(VARIABLE)).count() > VARIABLES_MAX {
-            self.complain(line, format!("a picture has room for {VARIABLES_MAX} variables: show the others at another stop"));
+
+        let names = [&picture.highlighted, &picture.hidden_nodes, &picture.hidden_logs];
+        if picture.with.and(picture.without) != Parts::default()
+            || names.iter().any(|names| !names.is_empty())
+        {
+            errors.push("only the plain picture can show, hide or highlight its parts: add `picture plain` to the scenario, or put an overview block above this one".to_string());
         }
-        extras
+        let unknown =
+            picture.variables.iter().filter(|word| *word != "values" && *word != "timeouts");
+        errors.extend(unknown.map(|word| Picture::unknown(word)));
+        errors
     }
 
     /// Reports a variable that a stop begins to draw, although its text does not name it.
     pub(super) fn check_variables_are_named(&mut self, blocks: &[Block], lines: &[BlockLines]) {
-        let part = Part { title: String::new(), blocks: blocks.to_vec(), hides: Vec::new() };
+        let part = Part { blocks: blocks.to_vec(), ..Part::default() };
         let mut named = Vec::new();
         for stop in part.numbered_stops().iter().filter(|it| it.kind != Kind::Summary) {
             let picture =
@@ -92,8 +72,8 @@ impl BlockReader<'_> {
 
             let words: String =
                 blocks[stop.block..stop.end].iter().flat_map(Block::texts).map(plain).collect();
-            for variable in picture.choices(VARIABLE) {
-                let Source::Variable { name, .. } = Source::parse(&variable) else { continue };
+            for variable in &picture.variables {
+                let Source::Variable { name, .. } = Source::parse(variable) else { continue };
                 if !words.contains(name) && !named.iter().any(|it| it == name) {
                     self.complain(line.begins, format!("this stop draws {name} without naming it: mention it in the text, or remove it from `show`"));
                 }
@@ -103,56 +83,58 @@ impl BlockReader<'_> {
     }
 }
 
-/// The stored name of one of the picture's parts.
-fn detail(word: &str) -> Option<&'static str> {
-    let word = if word == "timers" { Detail::Waits.name() } else { word };
-    let details = Detail::IN_OVERVIEW.iter().map(|detail| detail.name());
-    details.chain(picture_parts::PicturePart::words()).find(|name| *name == word)
-}
-
-fn shown(word: &str, scene: &Scene) -> Result<String, String> {
-    let check_node = |name: &str| match scene.nodes.iter().any(|it| it.name == name) {
-        true => Ok(()),
-        false => Err(format!("cannot show \"{word}\", because there is no node {name}")),
+fn check_shown(picture: &Picture, scene: &ShownScene) -> Result<(), String> {
+    let check_node = |name: &str, words: &str| {
+        if scene.nodes.iter().all(|node| node.name != name) {
+            return Err(format!("cannot show \"{words}\", because there is no node {name}"));
+        }
+        Ok(())
     };
-    if let Some(part) = picture_parts::PicturePart::named(word) {
+    picture.highlighted.iter().try_for_each(|name| check_node(name, &format!("node {name}")))?;
+
+    if let Some(subject) = picture.with.subject() {
         let (has_kubernetes, has_members) =
-            (scene.kubectl().is_some(), !ShownScene::of(scene.clone()).outlines().is_empty());
-        let available = subject_parts(scene.picture, scene.leadership, has_kubernetes, has_members);
-        part.check_available(&available)?;
-    }
-    if let Some(name) = detail(word) {
-        return Ok(format!("{WITH}{name}"));
-    }
-    if let Some(name) = word.strip_prefix(NODE) {
-        return check_node(name).map(|()| word.to_string());
-    }
-    if word.split_whitespace().next().is_some_and(|it| COMMON.contains(&it)) {
-        return Ok(word.to_string());
+            (scene.kubectl().is_some(), !scene.outlines().is_empty());
+        subject.check_available(&subject_parts(
+            scene.picture,
+            scene.leadership,
+            has_kubernetes,
+            has_members,
+        ))?;
     }
 
-    if let Source::Variable { owner, name } = Source::parse(word) {
-        let names = || scene.nodes.iter().flat_map(|it| &it.variables).map(|it| it.name);
-        owner.map_or(Ok(()), check_node)?;
-        if !names().any(|it| it == name) {
+    for word in &picture.variables {
+        let Source::Variable { owner, name } = Source::parse(word) else { continue };
+        let names = || scene.nodes.iter().flat_map(|node| &node.variables).map(|it| it.name);
+        owner.map_or(Ok(()), |owner| check_node(owner, word))?;
+        if !names().any(|known| known == name) {
             let meant = did_you_mean(name, names());
             return Err(format!(
                 "cannot show \"{word}\": use a part such as terms, a variable such as C.matchIndex, state[KEY], timeouts, index NUMBER or node NAME{meant}"
             ));
         }
     }
-    Ok(format!("{VARIABLE}{word}"))
-}
-
-fn hidden(word: &str, scene: &Scene) -> Result<String, String> {
-    let is_optional_node =
-        scene.nodes.iter().any(|it| it.name == word && it.part.is_some_and(|part| !part.sized));
-    let is_log = scene.members().any(|node| node.has_log && log_owner(word) == Some(&*node.name));
-    if detail(word).is_none() && !is_optional_node && !is_log {
-        let others = Vec::from_iter(picture_parts::PicturePart::words()).join(", ");
+    if picture.variables.len() > VARIABLES_MAX {
         return Err(format!(
-            "cannot hide \"{word}\": use {others}, a server's log such as B.log, or the name of a proposer or a learner"
+            "a picture has room for {VARIABLES_MAX} variables: show the others at another stop"
         ));
     }
-    Ok(format!("{WITHOUT}{}", detail(word).unwrap_or(word)))
+    Ok(())
+}
+
+fn check_hidden(picture: &Picture, scene: &Scene) -> Result<(), String> {
+    let node = |name: &str| scene.members().find(|node| node.name == name);
+    let is_optional =
+        |name: &&String| node(name).and_then(|node| node.part).is_some_and(|role| !role.sized);
+    let has_log = |name: &&String| node(name).is_some_and(|node| node.has_log);
+
+    let wrong_log =
+        picture.hidden_logs.iter().find(|name| !has_log(name)).map(|name| format!("{name}.log"));
+    let wrong_node = picture.hidden_nodes.iter().find(|name| !is_optional(name)).cloned();
+    let Some(word) = wrong_node.or(wrong_log) else { return Ok(()) };
+
+    let others = Vec::from_iter(PicturePart::words()).join(", ");
+    Err(format!(
+        "cannot hide \"{word}\": use {others}, a server's log such as B.log, or the name of a proposer or a learner"
+    ))
 }

@@ -58,7 +58,7 @@ impl LessonPlayer {
         }
 
         let mut run = open(&record.parsed::<String>("run")?)?;
-        run.add_names(self.lesson.names());
+        run.add_names(&self.lesson.settings.names);
         let has_acted = run.point().is_beyond(&parse_point(&record.parsed::<String>("stop")?)?);
 
         let (player, mut script) =

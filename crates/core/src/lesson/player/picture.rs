@@ -1,29 +1,17 @@
 //! Describes a lesson's picture at the reader's place.
 
 use super::{LessonPlayer, Pending, statements};
-use crate::lesson::picture::{NODE, VARIABLE, WITH, WITHOUT};
-use crate::lesson::{Block, Detail, Picture};
+use crate::lesson::{Block, Picture};
 use crate::picture::spec::LABELS;
 use crate::picture::spec::PictureSpec;
-use crate::picture::spec::named::log_owner;
 use crate::picture::spec::reserved::Reserved;
 use crate::scenario::drawing::{PictureChoice, PictureKind};
 use crate::scenario::parse::parse_statement;
 use crate::scenario::picture_parts::{Parts, PicturePart};
 use crate::scenario::statement::Statement;
+use crate::scenario::subject::CountChoice;
 use crate::session::Session;
 use quorarium_engine::sim::history::AnnotationKind;
-
-/// The part that each of a lesson's details stands for.
-const DETAILS: [(Detail, PicturePart); 7] = [
-    (Detail::Count, PicturePart::Count),
-    (Detail::Waits, PicturePart::Timers),
-    (Detail::Terms, PicturePart::Terms),
-    (Detail::Logs, PicturePart::Logs),
-    (Detail::Roles, PicturePart::Roles),
-    (Detail::Heartbeats, PicturePart::Heartbeats),
-    (Detail::Indexes, PicturePart::Indexes),
-];
 
 /// A lesson's text explains the notation, so its own picture needs few labels, and can show more of the protocol.
 const EXPLAINED: Parts = Parts::of(&[
@@ -38,19 +26,17 @@ const ALWAYS: Parts =
     Parts::of(&[PicturePart::EntryTerms, PicturePart::LatestCard, PicturePart::Latency]);
 
 impl LessonPlayer {
-    /// True if this lesson takes a detail as known or has introduced it, or if the present picture asks for it.
-    pub fn has_introduced(&self, detail: Detail) -> bool {
+    /// True if this lesson takes a part of the picture as known or has introduced it, or if the present picture asks for it.
+    pub fn has_introduced(&self, part: PicturePart) -> bool {
         let asks = |picture: &Picture| {
-            let counts =
-                detail == Detail::Count && (picture.names_count() || picture.count == "auto");
-            (counts && self.style.draws_named_count)
-                || picture.choices(WITH).iter().any(|word| word == detail.name())
+            let counts = picture.names_count() || picture.count == Some(CountChoice::default());
+            picture.with.has(part) || (part == PicturePart::Count && counts)
         };
 
         let earlier = self.lesson.parts[..self.part].iter().flat_map(|part| &part.blocks);
         let blocks = earlier.chain(&self.blocks()[..self.seen.len()]);
-        blocks.flat_map(Block::introduces).any(|introduced| introduced == detail)
-            || self.style.known.contains(&detail)
+        blocks.flat_map(Block::introduces).any(|introduced| introduced == part)
+            || self.lesson.settings.known.has(part)
             || self.picture().is_some_and(asks)
     }
 
@@ -64,20 +50,41 @@ impl LessonPlayer {
                 PictureKind::Full
             }
             Some(choice) => choice.kind,
-            None if self.style.has_plain_picture && !self.is_set_up_as_full() => PictureKind::Plain,
+            None if self.own_part().has_plain_picture && !self.is_set_up_as_full() => {
+                PictureKind::Plain
+            }
             None => PictureKind::Full,
         };
         if kind == PictureKind::Full {
-            let picture = self.picture().map(Picture::for_full_picture);
-            return self.emphasis_of(picture.as_ref(), session);
+            let has = |word: &str| {
+                self.picture()
+                    .is_some_and(|picture| picture.variables.iter().any(|own| own == word))
+            };
+            return PictureSpec {
+                has_values: has("values"),
+                has_timeouts: has("timeouts"),
+                ..self.common_spec(session)
+            };
         }
 
-        let mut settings = self.plain_settings(session);
-        settings.reserved = self.reserved.get_or_init(|| self.rehearse()).clone();
-        settings
-            .parts
-            .set(PicturePart::TermColors, settings.reserved.parts.has(PicturePart::TermColors));
-        settings.in_plain(kind)
+        let mut spec = self.plain_spec(session);
+        spec.reserved = self.reserved.get_or_init(|| self.rehearse()).clone();
+        spec.parts.set(PicturePart::TermColors, spec.reserved.parts.has(PicturePart::TermColors));
+        spec.in_plain(kind)
+    }
+
+    /// What both kinds of picture have.
+    fn common_spec(&self, session: &Session) -> PictureSpec {
+        let mut spec = self.picture().map(Picture::emphasis).unwrap_or_default();
+        spec.subject = spec.subject.or_else(|| self.named_message());
+
+        let hides_epochs = match session.world().protocol().profile().vocabulary.letter {
+            "T" => self.own_part().hides.contains(&PicturePart::Terms),
+            "#" => self.own_part().hides.contains(&PicturePart::Stamps),
+            _ => false,
+        };
+        let (has_outlines, hides_violations) = (self.outlines_quorums(), self.hides_violations());
+        PictureSpec { favors_logs: true, has_outlines, hides_violations, hides_epochs, ..spec }
     }
 
     /// What the scenario's `picture`, `name` and `group` lines choose, if it has any.
@@ -99,46 +106,35 @@ impl LessonPlayer {
         set_up.is_some_and(|text| statements(text).any(|(_, line)| line == "picture full"))
     }
 
-    /// The settings of this stop alone.
-    fn plain_settings(&self, session: &Session) -> PictureSpec {
-        let choices =
-            |kind| self.picture().map(|picture| picture.choices(kind)).unwrap_or_default();
-        let mut parts = self.parts_before_hiding(session);
-        let (mut hidden_nodes, mut hidden_logs) = (Vec::new(), Vec::new());
-        for word in choices(WITHOUT) {
-            match (part_named(&word), log_owner(&word)) {
-                (Some(part), _) => parts.set(part, false),
-                (None, Some(owner)) => hidden_logs.push(owner.to_string()),
-                (None, None) => hidden_nodes.push(word.clone()),
-            }
-            if word == Detail::Terms.name() {
-                parts.set(PicturePart::EntryTerms, false);
-            }
+    /// The plain picture of this stop alone.
+    fn plain_spec(&self, session: &Session) -> PictureSpec {
+        let chosen = self.picture().cloned().unwrap_or_default();
+        let mut parts = self.parts_before_hiding(session).without(chosen.without);
+        if chosen.without.has(PicturePart::Terms) {
+            parts.set(PicturePart::EntryTerms, false);
         }
 
         // Below a caption, a diagram takes the place of the logs and the variables.
         let is_covered = self.is_table_covered();
         parts.set(PicturePart::Logs, parts.has(PicturePart::Logs) && !is_covered);
 
-        PictureSpec {
+        self.lesson.lend_names(PictureSpec {
             parts,
-            variables: if is_covered { Vec::new() } else { choices(VARIABLE) },
+            variables: if is_covered { Vec::new() } else { chosen.variables },
             fields: self.named_fields(),
             named_indexes: self.named_indexes(),
-            highlighted: choices(NODE),
-            hidden_nodes,
-            people: self.lesson.people(),
-            hidden_logs,
+            highlighted: chosen.highlighted,
+            hidden_nodes: chosen.hidden_nodes,
+            hidden_logs: chosen.hidden_logs,
             featured_clients: self.featured_clients(session),
-            words: self.lesson.names().to_vec(),
-            ..self.emphasis_of(self.picture(), session)
-        }
+            ..self.common_spec(session)
+        })
     }
 
     /// The parts that the scenario chooses, and those that the lesson has added.
     fn parts_before_hiding(&self, session: &Session) -> Parts {
         // Names and groups alone must not reveal what the lesson introduces later.
-        let has_parts = !session.pictures().is_empty() || !self.style.has_plain_picture;
+        let has_parts = !session.pictures().is_empty() || !self.own_part().has_plain_picture;
         let is_review = self.part >= self.lesson.own_parts();
         let mut parts = ALWAYS.and(match self.scenarios_choice(session) {
             // A review question has the notation of the lesson that it is about, and not that of a figure.
@@ -149,14 +145,14 @@ impl LessonPlayer {
         });
 
         // What this lesson introduces still lies ahead of its review questions.
-        let introduced =
-            DETAILS.into_iter().filter(|(detail, _)| !is_review && self.has_introduced(*detail));
-        introduced.for_each(|(_, part)| parts.set(part, true));
+        for (part, _) in PicturePart::INTRODUCED.iter().filter(|_| !is_review) {
+            if Parts::TAUGHT.has(*part) && self.has_introduced(*part) {
+                parts.set(*part, true);
+            }
+        }
         if let Some(picture) = self.picture() {
-            picture.choices(WITH).iter().filter_map(|word| part_named(word)).for_each(|part| {
-                parts.make_room_for(Parts::of(&[part]));
-                parts.set(part, true);
-            });
+            parts.make_room_for(picture.with);
+            parts = parts.and(picture.with);
             if has_parts && picture.names_count() {
                 parts.set(PicturePart::Count, true);
             }
@@ -168,7 +164,7 @@ impl LessonPlayer {
     }
 
     fn is_table_covered(&self) -> bool {
-        self.style.figure_replaces_logs && (self.shows_diagram() || self.shows_latency())
+        self.own_part().figure_replaces_logs() && (self.shows_diagram() || self.shows_latency())
     }
 
     /// True if any part of the lesson numbers the terms. They then have their colors from the start.
@@ -183,12 +179,10 @@ impl LessonPlayer {
                     _ => false,
                 })
             }
-            Block::Picture(picture) => {
-                picture.choices(WITH).iter().any(|word| word == Detail::Terms.name())
-            }
-            _ => block.introduces().any(|detail| detail == Detail::Terms),
+            Block::Picture(picture) => picture.with.has(PicturePart::Terms),
+            _ => block.introduces().any(|detail| detail == PicturePart::Terms),
         };
-        self.style.known.contains(&Detail::Terms)
+        self.lesson.settings.known.has(PicturePart::Terms)
             || self.lesson.parts.iter().flat_map(|part| &part.blocks).any(shows_terms)
     }
 
@@ -227,7 +221,7 @@ impl LessonPlayer {
 
     /// Makes room for the picture at this place.
     fn reserve(&self, reserved: &mut Reserved, session: &Session) {
-        let PictureSpec { mut parts, variables, hidden_nodes, .. } = self.plain_settings(session);
+        let PictureSpec { mut parts, variables, hidden_nodes, .. } = self.plain_spec(session);
         let has_store = parts.has(PicturePart::Stores) && session.scene().has_stored_value();
         parts.set(
             PicturePart::Logs,
@@ -250,10 +244,4 @@ impl LessonPlayer {
             reserved.variables.push(variables);
         }
     }
-}
-
-/// The part that a word of `show` or `hide` stands for.
-fn part_named(word: &str) -> Option<PicturePart> {
-    let detail = DETAILS.into_iter().find(|(detail, _)| detail.name() == word);
-    detail.map(|(_, part)| part).or(PicturePart::named(word))
 }

@@ -68,7 +68,7 @@ impl LessonPlayer {
                 _ => false,
             })
         };
-        self.style.writes.iter().find(|command| !is_sent(command)).cloned()
+        self.lesson.settings.writes.iter().find(|command| !is_sent(command)).cloned()
     }
 
     /// The values that the reader can choose from. Those of the lesson's other runs would mean nothing here.
@@ -135,7 +135,7 @@ impl LessonPlayer {
                 texts.iter().flat_map(|text| text.split(|it: char| !it.is_alphanumeric()));
             words.any(|word| word == name)
         };
-        let people = self.lesson.people().into_iter().map(|client| session.display_name(&client));
+        let people = self.lesson.settings.people.iter().map(|client| session.display_name(client));
         invited.chain(people.filter(is_named)).collect()
     }
 

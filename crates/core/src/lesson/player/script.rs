@@ -21,7 +21,7 @@ pub fn set_up<S: Simulation>(lesson: &Lesson, part: usize) -> Result<S, PlayErro
     let scenario = parse(text).map_err(|mut errors| wrong(errors.remove(0)))?;
     let mut session = S::open(&scenario).map_err(wrong)?;
     if part < lesson.own_parts() {
-        session.add_names(lesson.names());
+        session.add_names(&lesson.settings.names);
     }
     let moves: Vec<_> =
         setup::after_setup(&scenario).map(|(line, it)| (line, it.clone())).collect();

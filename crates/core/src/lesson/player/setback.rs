@@ -5,6 +5,7 @@ use super::rewind::{self, Rewind, actions_since, copy_at};
 use super::script::holds;
 use super::trial::{Trials, statements_of};
 use super::{LessonPlayer, PlayError, ShownBlock};
+use crate::lesson::Failure;
 use crate::scenario::statement::Statement;
 use crate::session::Session;
 use crate::session::past::bookmark::BranchPoint;
@@ -161,17 +162,17 @@ impl LessonPlayer {
 
     /// The first of the author's conditions that holds. Any open goal can be lost, but only the first one can be stalled.
     fn trouble(&self, run: &dyn Simulation) -> Option<Trouble> {
-        let reason = |ways: Vec<(&str, &Text)>| {
-            let (_, reason) = ways.into_iter().find(|(it, _)| holds(it, run) == Ok(true))?;
-            Some(filled(reason, run.facts(), &mut Vec::new()))
+        let reason = |ways: &[Failure]| {
+            let way = ways.iter().find(|way| holds(&way.condition, run) == Ok(true))?;
+            Some(filled(&way.reason, run.facts(), &mut Vec::new()))
         };
         let open = || self.goals().map(|(_, it)| it).enumerate().filter(|(_, it)| !it.is_reached);
 
-        let lost = open()
-            .find_map(|(place, it)| Some(Trouble::Lost(place, reason(it.task.ways_to_lose())?)));
+        let lost =
+            open().find_map(|(place, it)| Some(Trouble::Lost(place, reason(&it.task.lost)?)));
         lost.or_else(|| {
             let (place, goal) = open().next()?;
-            Some(Trouble::Stalled(place, reason(goal.task.ways_to_stall())?))
+            Some(Trouble::Stalled(place, reason(&goal.task.stalled)?))
         })
     }
 

@@ -1,12 +1,13 @@
 //! What the picture and its surroundings show at the reader's place in a part.
 
 use super::super::prose::resolve_target;
-use super::super::{Block, Control, Detail, Picture};
+use super::super::{Block, Control, Picture};
 use super::{LessonPlayer, Pending, ShownBlock};
+use crate::lesson::Part;
 use crate::lesson::overview::belongs_to_caption;
 use crate::link::View;
 use crate::picture::parts::target::Target;
-use crate::picture::spec::PictureSpec;
+use crate::scenario::picture_parts::Parts;
 use crate::session::Session;
 use quorarium_engine::multi_raft::descriptor::RangeId;
 
@@ -37,24 +38,6 @@ impl LessonPlayer {
         })
     }
 
-    /// The subject and the count. Words that this release does not know leave the stage as it is.
-    pub(super) fn emphasis_of(&self, picture: Option<&Picture>, session: &Session) -> PictureSpec {
-        let chosen = picture.and_then(|chosen| chosen.emphasis().ok()).unwrap_or_default();
-        let hides = |detail| self.lesson.parts[self.part].hides.contains(&detail);
-        PictureSpec {
-            subject: chosen.subject.clone().or_else(|| self.named_message()),
-            favors_logs: true,
-            has_outlines: self.outlines_quorums(),
-            hides_violations: self.hides_violations(),
-            hides_epochs: match session.world().protocol().profile().vocabulary.letter {
-                "T" => hides(Detail::Terms),
-                "#" => hides(Detail::Stamps),
-                _ => false,
-            },
-            ..chosen
-        }
-    }
-
     /// True while a question about the clients' history is open, whose answer the tag of a violation would give away.
     pub fn hides_violations(&self) -> bool {
         self.shows_history() && matches!(self.pending(), Pending::Question(_))
@@ -67,12 +50,12 @@ impl LessonPlayer {
 
     /// The range whose replicas a Multi-Raft picture marks.
     pub fn range(&self) -> Option<RangeId> {
-        self.picture()?.range()
+        self.picture()?.range.map(RangeId)
     }
 
     /// True if the latency of the last write is broken down next to the stage.
     pub fn shows_latency(&self) -> bool {
-        self.picture().is_some_and(Picture::shows_latency)
+        self.picture().is_some_and(|picture| picture.has_latency)
     }
 
     /// True if the clients' history is drawn below the stage.
@@ -82,7 +65,7 @@ impl LessonPlayer {
 
     /// True if the reader has come to the part's diagram. Below a caption, it lasts only for that caption.
     pub fn shows_diagram(&self) -> bool {
-        let lasts = |block: &&Block| !self.style.has_captions || belongs_to_caption(block);
+        let lasts = |block: &&Block| !self.own_part().has_captions || belongs_to_caption(block);
         let blocks = self.blocks()[..self.seen.len()].iter().rev();
         blocks.take_while(lasts).any(|it| matches!(it, Block::Diagram(_)))
     }
@@ -100,17 +83,10 @@ impl LessonPlayer {
 
     /// The classes with which the style sheets hide what the part does not show at this point.
     pub fn classes(&self) -> String {
-        let hides = &self.lesson.parts[self.part].hides;
-        // The plain picture leaves out its own details.
-        let is_own =
-            |detail: &Detail| self.style.has_plain_picture && Detail::IN_OVERVIEW.contains(detail);
-        let hidden = hides.iter().filter(|detail| !is_own(detail));
-        let mut classes = String::from_iter(hidden.map(|detail| format!(" no-{}", detail.name())));
-
-        if self.style.hides_key && self.goals.is_empty() {
-            classes += " guided";
-        }
-        classes
+        // The plain picture leaves out its own parts.
+        let Part { hides, has_plain_picture, .. } = self.own_part();
+        let hidden = hides.iter().filter(|part| !(*has_plain_picture && Parts::TAUGHT.has(**part)));
+        String::from_iter(hidden.map(|part| format!(" no-{}", part.introduced_as())))
     }
 
     /// The buttons that the author offers at this place for acting on the cluster.
@@ -118,10 +94,6 @@ impl LessonPlayer {
         let offers = |block: &ShownBlock| {
             matches!(block, ShownBlock::Goal(_) | ShownBlock::Plain(Block::Controls(_)))
         };
-        match self.lesson.parts[self.part].controls() {
-            _ if !self.seen.iter().any(offers) => &[],
-            _ if self.style.offers_every_button => &Control::ALL,
-            chosen => chosen.unwrap_or_default(),
-        }
+        self.own_part().controls().filter(|_| self.seen.iter().any(offers)).unwrap_or_default()
     }
 }

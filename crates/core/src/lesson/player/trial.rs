@@ -85,7 +85,10 @@ impl<'a> Trials<'a> {
 
     /// Makes each trial end as soon as a goal is lost before it is reached. `goals` are the places that [`Trials::new`] was given.
     pub fn trusting_lost(mut self, goals: &[usize]) -> Trials<'a> {
-        let lost = goals.iter().map(|it| self.tasks[*it].lost.parse().ok());
+        // `or` binds loosest, so the alternatives need no parentheses.
+        let any =
+            |task: &Do| Vec::from_iter(task.lost.iter().map(|way| &*way.condition)).join(" or ");
+        let lost = goals.iter().map(|it| any(self.tasks[*it]).parse().ok());
         self.hopeless = lost.enumerate().filter_map(|(goal, it)| Some((goal, it?))).collect();
         self
     }

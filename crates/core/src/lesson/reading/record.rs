@@ -110,7 +110,7 @@ impl Reading {
     pub(super) fn take_up<R: Run>(&mut self, record: &Query) -> Option<R> {
         let lesson = self.player.lesson().clone();
         let mut run = R::from_text(&record.parsed::<String>("run")?)?;
-        run.add_names(lesson.names());
+        run.add_names(&lesson.settings.names);
         let (mut player, mut script) =
             LessonPlayer::enter_on::<R>(lesson, self.player.part()).ok()?;
         player.resume(record, &mut script, &mut run).then_some(())?;

@@ -51,7 +51,7 @@ impl Reading {
     /// The paragraphs of a passage that wait behind More, which are those after the first one below a caption.
     pub fn folded(&self, passage: &Passage) -> Vec<usize> {
         let blocks = self.player.blocks();
-        if !self.player.style().folds_paragraphs || !self.has_headline(passage) {
+        if !self.player.own_part().has_captions || !self.has_headline(passage) {
             return Vec::new();
         }
 
@@ -75,7 +75,7 @@ impl Reading {
         }
 
         let keeps_picture = |passage: &Passage| {
-            let is_caption = self.player.style().has_captions && self.has_headline(passage);
+            let is_caption = self.player.own_part().has_captions && self.has_headline(passage);
             matches!(passage.kind, Kind::Text | Kind::Item { .. }) && !is_caption
         };
         match self.stop().iter().rfind(|passage| !keeps_picture(passage))?.kind {

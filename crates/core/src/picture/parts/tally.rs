@@ -7,6 +7,7 @@ use super::layout::{Bounds, count};
 use super::node::latest_view;
 use crate::picture::shown::ShownScene;
 use crate::picture::{Anchor, Form, Length, Point, Shape};
+use crate::scene::Scene;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::headline::Count;
 use quorarium_engine::protocol::inspect::PhaseState;
@@ -72,7 +73,7 @@ pub(crate) fn highlight(key: String, Bounds { left, top, right, bottom }: Bounds
 
 /// The class for the color of a count: that of the counting node's term, or else of the highest
 /// term among the counted nodes.
-pub(crate) fn hue(scene: &ShownScene, counted: &Count) -> String {
+pub(crate) fn hue(scene: &Scene, counted: &Count) -> String {
     let epoch = |node: NodeId| Some(latest_view(scene.nodes.get(node.index())?)?.epoch);
     let highest = || counted.known.iter().filter_map(epoch).max();
     scene.hue(counted.owner.and_then(epoch).or_else(highest).unwrap_or_default())

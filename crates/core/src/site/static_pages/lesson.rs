@@ -105,13 +105,12 @@ impl Body<'_> {
             self.live(part),
             tr!("Run this part")
         );
-        let style = &self.writer.lesson.style(part);
+        let own = &self.writer.lesson.parts[part];
         for Step { first, blocks, picture } in steps {
             self.steps += 1;
             let mut words = String::new();
             let mut at = first;
-            for passage in blocks.chunk_by(|above, block| passages::continues(style, above, block))
-            {
+            for passage in blocks.chunk_by(|above, block| passages::continues(own, above, block)) {
                 words += &self.passage(passage, part, at)?;
                 at += passage.len();
             }
@@ -155,18 +154,18 @@ impl Body<'_> {
             return Ok(html);
         }
         let lesson = self.writer.lesson;
-        let (id, style) = (anchor(part, at), &lesson.style(part));
+        let (id, own) = (anchor(part, at), &lesson.parts[part]);
         self.passages.add(
             part + 1,
             &id,
-            &String::from_iter(blocks.iter().map(|block| passages::words(style, block))),
+            &String::from_iter(blocks.iter().map(|block| passages::words(own, block))),
         );
         if passages::is_setup(&lesson.parts[part].blocks, at..at + blocks.len()) {
             self.passages.mark_as_setup(&id);
         }
 
         let mut live = self.live(part);
-        if style.has_captions
+        if own.has_captions
             && let Some(stop) =
                 lesson.parts[part].numbered_stops().iter().position(|it| at < it.end)
         {
@@ -179,7 +178,7 @@ impl Body<'_> {
         let button = |address: &str, label: &str| {
             format!("<p class=\"go\"><a class=\"btn\" href=\"{address}\">{label}</a></p>\n")
         };
-        let has_captions = self.writer.lesson.style(part).has_captions;
+        let has_captions = self.writer.lesson.parts[part].has_captions;
         Ok(match block {
             ShownBlock::Plain(Block::Headline(text)) if has_captions => {
                 format!("<b class=\"lead\">{}</b> ", self.writer.text(text))

@@ -6,7 +6,7 @@
 
 use crate::lesson::player::{Outcome, ShownBlock, statements};
 use crate::lesson::prose::{Prose, plain};
-use crate::lesson::{Block, Style};
+use crate::lesson::{Block, Part};
 use crate::scenario::invitation;
 use std::ops::Range;
 
@@ -55,23 +55,23 @@ pub fn is_setup(part: &[Block], passage: Range<usize>) -> bool {
 }
 
 /// True if a block continues the passage of the one above it: a caption's line, or a list after its introduction.
-pub fn continues(style: &Style, above: &ShownBlock, block: &ShownBlock) -> bool {
+pub fn continues(part: &Part, above: &ShownBlock, block: &ShownBlock) -> bool {
     let (ShownBlock::Plain(above), ShownBlock::Plain(block)) = (above, block) else { return false };
     match (above, block) {
-        (Block::Headline(_), Block::Prose(_) | Block::Shows(_)) => style.has_captions,
+        (Block::Headline(_), Block::Prose(_) | Block::Shows(_)) => part.has_captions,
         (Block::Prose(Prose::Paragraph(_)), Block::Prose(Prose::List(..))) => true,
         _ => false,
     }
 }
 
 /// The words of a block that can answer a query.
-pub fn words(style: &Style, block: &ShownBlock) -> String {
+pub fn words(part: &Part, block: &ShownBlock) -> String {
     let texts = match block {
         ShownBlock::Plain(Block::Prose(prose)) => prose.texts(),
         ShownBlock::Question(it) if let Some(Outcome::Right(right)) = it.outcome => {
             vec![&it.predict.choices[right].why]
         }
-        _ if !style.has_captions => Vec::new(),
+        _ if !part.has_captions => Vec::new(),
         ShownBlock::Plain(Block::Headline(text)) => vec![text],
         ShownBlock::Plain(Block::Shows(shown)) => shown.iter().map(|(_, says)| says).collect(),
 

@@ -3,7 +3,6 @@
 
 use super::File;
 use crate::assets::live::current_styles;
-use crate::lesson::Detail;
 use crate::lesson::player::{LessonPlayer, Pending};
 use crate::link::View;
 use crate::picture::charts::client_history;
@@ -21,6 +20,7 @@ use crate::picture::stills::still;
 use crate::picture::{Frame, Shape};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::drawing::PictureKind;
+use crate::scenario::picture_parts::PicturePart;
 use crate::scene::Scene;
 use crate::session::Session;
 use crate::session::past::client_history::ClientHistory;
@@ -78,8 +78,8 @@ impl Still {
         let before =
             session.previous_scene().map(|before| description.assemble(session, before).scene);
         let quorums = if player.outlines_quorums() { session.quorums() } else { Vec::new() };
-        let hides = &player.lesson().parts[player.part()].hides;
-        let hides_count = hides.contains(&Detail::Count) || description.hides_count();
+        let hides = &player.own_part().hides;
+        let hides_count = hides.contains(&PicturePart::Count) || description.hides_count();
         let beside = if hides_count { Beside::Logs } else { Beside::All };
         let sizes = if is_plain { PLAIN_SIZES } else { SIZES }.map(|(_, frame)| {
             let mut shapes = quorum::shapes(scene, &quorums, &(stage.layout)(scene, frame, beside));
@@ -101,7 +101,7 @@ impl Drawn for Session {
         // Running prose has its headlines only in the captions of figures, which a standalone still lacks.
         let is_diagram =
             description.kind == PictureKind::SpaceTime || player.view() == View::SpaceTime;
-        if is_diagram && player.style().has_captions {
+        if is_diagram && player.own_part().has_captions {
             return Picture::space_time(self, description);
         }
 
@@ -109,9 +109,9 @@ impl Drawn for Session {
         let sizes = SIZES.iter().zip(sizes);
         let sizes = sizes.map(|((size, _), svg)| format!("<div class=\"{size}\">{svg}</div>"));
 
-        let hides = &player.lesson().parts[player.part()].hides;
+        let hides = &player.own_part().hides;
         let hidden = hides.iter().filter(|_| !is_plain);
-        let hidden: String = hidden.map(|it| format!(" no-{}", it.name())).collect();
+        let hidden: String = hidden.map(|it| format!(" no-{}", it.introduced_as())).collect();
         let classes = format!("{}{hidden}", self.protocol());
         let asking = if matches!(player.pending(), Pending::Question(_)) { " asking" } else { "" };
         Picture::Inline(format!(
@@ -157,7 +157,7 @@ fn diagram(
     player: &LessonPlayer,
     classes: &str,
 ) -> Option<String> {
-    let name = player.lesson().parts[player.part()].diagram().filter(|_| player.shows_diagram())?;
+    let name = player.own_part().diagram().filter(|_| player.shows_diagram())?;
     let chart = Diagram::named(name)?.chart(session, scene);
     Some(below_stage(&format!("diagram {classes}"), &chart.words(), chart.draw()))
 }
@@ -172,10 +172,10 @@ fn below_stage(class: &str, label: &str, sizes: [(Vec<Shape>, Frame); 2]) -> Str
 
 /// Names what the live lesson shows outside the picture or on hover: the author's headline, violated invariants and the
 /// messages in flight. A plain picture needs only the headline.
-fn caption(scene: &Scene, headline: Option<&str>, hides: &[Detail], is_plain: bool) -> String {
+fn caption(scene: &Scene, headline: Option<&str>, hides: &[PicturePart], is_plain: bool) -> String {
     let headline = headline.map(|words| format!("<strong>{}</strong>", escaped(words)));
     let mut caption = headline.unwrap_or_default();
-    if !is_plain && !scene.broken.is_empty() && !hides.contains(&Detail::Invariants) {
+    if !is_plain && !scene.broken.is_empty() && !hides.contains(&PicturePart::Invariants) {
         let invariants =
             scene.broken.iter().map(|it| invariant::title(it)).collect::<Vec<_>>().join(", ");
         caption += &format!("<b>{}</b> ", escaped(&tr!("{invariants} violated", invariants)));

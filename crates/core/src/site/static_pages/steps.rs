@@ -5,7 +5,8 @@ use super::picture::{Drawn, Picture};
 use crate::lesson::overview::Kind;
 use crate::lesson::player::{LessonPlayer, PlayError, ShownBlock};
 use crate::lesson::prose::{Inline, Prose};
-use crate::lesson::{Block, Detail, Lesson};
+use crate::lesson::{Block, Lesson};
+use crate::scenario::picture_parts::PicturePart;
 use crate::session::Session;
 use crate::session::running::multi_raft::MultiRaftSession;
 use std::rc::Rc;
@@ -40,7 +41,7 @@ fn play_cluster<S: Drawn>(
 ) -> Result<(), PlayError> {
     let (mut player, mut session) = LessonPlayer::enter_on::<S>(lesson.clone(), parts.len())?;
     loop {
-        let play = if player.style().has_captions { play_stops::<S> } else { play_part::<S> };
+        let play = if player.own_part().has_captions { play_stops::<S> } else { play_part::<S> };
         parts.push(play(&mut player, &mut session)?);
         match player.next_on_same_cluster(&mut session) {
             Some(next) => player = next?,
@@ -58,7 +59,7 @@ fn play_stops<S: Drawn>(
     let mut sharing = STOPS_MAX;
     let has_line = player.lesson().has_line(player.part());
     let passages = player.lesson().passages(player.part());
-    let stops = player.lesson().parts[player.part()].numbered_stops();
+    let stops = player.own_part().numbered_stops();
     for stop in stops.iter().filter(|it| !matches!(it.kind, Kind::Answer | Kind::Summary)) {
         while !player.has_reached(stop) && player.follow_script(session)? {}
         let shown = player.up_to(stop.end);
@@ -159,6 +160,6 @@ fn describes_the_run(block: &ShownBlock) -> bool {
 }
 
 /// False for the controls of the live lesson, which a still does not have.
-pub fn is_drawn(detail: Detail) -> bool {
-    !matches!(detail, Detail::Clock | Detail::Timeline | Detail::Views)
+pub fn is_drawn(detail: PicturePart) -> bool {
+    !matches!(detail, PicturePart::Clock | PicturePart::Timeline | PicturePart::Views)
 }

@@ -3,8 +3,8 @@
 //! In every exercise but the first, each long text is stored as its difference from a text of the previous exercise:
 //! `PREFIX SUFFIX middle`, where the two numbers count the bytes that both texts begin and end with.
 
-use super::super::{Block, Lesson};
-use super::Exercise;
+use crate::lesson::exercise::Exercise;
+use crate::lesson::{Block, Lesson};
 
 /// A few bytes can stand for a long text, so a damaged or hostile file could otherwise fill the memory.
 const UNPACKED_BYTES_MAX: usize = 32 << 20;

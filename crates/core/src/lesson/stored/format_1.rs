@@ -1,10 +1,7 @@
 //! Compiled lessons of format 1, and their conversion to the present format.
-//!
-//! Postcard stores fields and variants by position, so the order in these types is the format and must not change.
-//! The types that they share with the present format have the same layout in both.
 
-use super::prose::{Prose, Text};
-use super::{GlossaryTerm, Predict};
+use crate::lesson::prose::{Prose, Text};
+use crate::lesson::{self, GlossaryTerm, Predict};
 use crate::text::language::ENGLISH;
 use serde::Deserialize;
 
@@ -44,14 +41,14 @@ struct Do {
     focus: Vec<String>,
 }
 
-impl From<Lesson> for super::Lesson {
+impl From<Lesson> for lesson::Lesson {
     fn from(Lesson { id, title, papers, minutes, after, terms, parts }: Lesson) -> Self {
-        let part = |Part { title, blocks }| super::Part {
+        let part = |Part { title, blocks }| lesson::Part {
             title,
             blocks: blocks.into_iter().map(Into::into).collect(),
-            hides: Vec::new(),
+            ..lesson::Part::default()
         };
-        super::Lesson {
+        lesson::Lesson {
             id,
             title,
             lang: ENGLISH.to_string(),
@@ -63,20 +60,22 @@ impl From<Lesson> for super::Lesson {
             terms,
             parts: parts.into_iter().map(part).collect(),
             recalls: Vec::new(),
+            settings: lesson::Settings::default(),
         }
     }
 }
 
-impl From<Block> for super::Block {
+impl From<Block> for lesson::Block {
     fn from(block: Block) -> Self {
         match block {
             Block::Prose(prose) => Self::Prose(prose),
             Block::Scenario(lines) => Self::Scenario(lines),
             Block::Predict(question) => Self::Predict(question),
-            Block::Do(Do { goal, check, hints, solution, focus }) => Self::Do(super::Do {
+            Block::Do(Do { goal, check, hints, solution, focus }) => Self::Do(lesson::Do {
                 goal,
                 check,
-                lost: String::new(),
+                lost: Vec::new(),
+                stalled: Vec::new(),
                 hints,
                 solution,
                 focus,
@@ -84,7 +83,6 @@ impl From<Block> for super::Block {
                 buttons: Vec::new(),
                 allows: Vec::new(),
                 reading: Text::new(),
-                reasons: Vec::new(),
             }),
             Block::Compare(name) => Self::Compare(name),
             Block::Note(paragraphs) => Self::Note(paragraphs),
