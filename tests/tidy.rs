@@ -27,7 +27,14 @@ const LAYERS: Layers = &[
     &["session", "scene", "explain", "story"],
     &["picture"],
     &["tools", "story/handout", "site/chunks"],
-    &["lesson", "tools/editor_help", "link", "site/start_cluster", "site/reference_pages"],
+    &[
+        "lesson",
+        "playthrough",
+        "tools/editor_help",
+        "link",
+        "site/start_cluster",
+        "site/reference_pages",
+    ],
     &["site/summaries"],
     &["site", "tools/can_this_happen"],
     &["web", "cli", "class_list", "site/npm", "main.rs", "lib.rs"],
@@ -251,6 +258,30 @@ fn there_is_one_page_component_address_bar_embed_and_presenter() {
         let has_it = |source: &&Source| source.contains(code);
         let files = sources.iter().filter(has_it).filter_map(|it| it.path.strip_prefix("web/"));
         assert_eq!(BTreeSet::from_iter(files), allowed.iter().copied().collect(), "{code}");
+    }
+}
+
+/// True if a line assigns to a field of a lab's state, or to one of its parts.
+fn assigns_to_lab(line: &str) -> bool {
+    let target = [" = ", " |= ", " &= ", " += "].iter().find_map(|sign| line.split_once(sign));
+    target.is_some_and(|(target, _)| {
+        let is_binding = target.contains("let ") || target.contains('"');
+        !is_binding
+            && target
+                .split([' ', '(', ','])
+                .any(|place| place.starts_with("state.") || place.contains(".state."))
+    })
+}
+
+#[test]
+fn only_the_state_of_a_lab_assigns_to_its_fields() {
+    let is_outside = |path: &str| {
+        let is_front_end = path.starts_with("web/") || path.starts_with("cli/");
+        is_front_end && !path.starts_with("web/lab/state") && !path.ends_with("tests.rs")
+    };
+    for source in sources().iter().filter(|source| is_outside(&source.path)) {
+        let lines = Vec::from_iter(source.code().filter(|line| assigns_to_lab(line)));
+        assert!(lines.is_empty(), "{}: give the state a method for {lines:?}", source.path);
     }
 }
 

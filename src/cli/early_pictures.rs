@@ -78,7 +78,7 @@ fn fresh_state(entry: &ProtocolEntry) -> Result<LabState, String> {
 
 fn lab(title: &str, mut state: LabState) -> Picture {
     // A fresh service opens on its introduction, and a still must not begin to play.
-    state.playback.reduced_motion = true;
+    state.follow_device(true, false);
     state.start_fresh();
 
     let has_console = state.run.shown.scene.service.is_some();

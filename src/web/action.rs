@@ -6,15 +6,12 @@
 
 mod choices;
 pub(crate) mod commands;
-#[cfg(target_arch = "wasm32")]
 mod lessons;
 #[cfg(target_arch = "wasm32")]
 mod tasks;
 
 pub use choices::{EventFilter, Panel, Sheet, Spacing};
-#[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use commands::Commands;
-#[cfg(target_arch = "wasm32")]
 pub(crate) use lessons::LessonCommand;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use tasks::CommonTask;

@@ -45,13 +45,9 @@ struct StartCluster {
 
 impl StartCluster {
     fn open(remote: &Remote) -> Result<StartCluster, String> {
-        let mut state = start_cluster::open()?;
-        state.view_options.can_present = false;
-        state.hands_on.has_bubbles = true;
-        state.playback.reduced_motion = browser::prefers_reduced_motion();
-        let should_play = !state.playback.reduced_motion && files::stored(PLAYBACK) != PAUSED;
+        let mut lab = LiveLab::new(remote, start_cluster::open()?);
+        let should_play = !lab.state.playback.reduced_motion && files::stored(PLAYBACK) != PAUSED;
 
-        let mut lab = LiveLab::new(remote, state);
         lab.appearance.beside = Beside::Writes;
         // The page does not explain terms.
         lab.appearance.base.hides_epochs = true;

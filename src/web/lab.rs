@@ -13,7 +13,8 @@
 //! schedule back as statements. The console records only the statement that a line stands for, and prints from the client's state,
 //! so its output is correct at every step.
 //!
-//! `state/reader/` is the one story reader. The lab's page, an embed and a slide only draw its result in different places.
+//! In a story or a lesson, `state/steering.rs` passes the reader's clicks to the core's `Playthrough`. The lab's page, an embed and
+//! a slide only draw its result in different places.
 
 pub mod state;
 pub mod view;

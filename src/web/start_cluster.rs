@@ -7,7 +7,7 @@ use quorarium_engine::sim::event::EventKind;
 /// Creates a cluster that has a leader and a write in flight.
 pub fn open() -> Result<LabState, String> {
     let mut state = LabState::new(start_cluster::open()?);
-    state.playback.cut_to(&mut state.run);
+    state.show_on_start_page();
     Ok(state)
 }
 

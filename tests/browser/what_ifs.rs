@@ -113,6 +113,17 @@ fn a_presenter_gets_the_readers_answer_in_a_story_and_in_a_lesson() {
             page.keys(Key::PageDown + "").await?;
             page.until("the story", "!document.querySelector('.exploring')").await?;
             assert_eq!(page.text(".show .said").await?, stop);
+
+            // A remote that sends arrows follows the bar's instruction too.
+            for way_back in [Key::Right, Key::Left] {
+                page.press_node(victim).await?;
+                page.press_labeled(".show button", label).await?;
+                page.keys(Key::Right + "").await?;
+                page.sees(".exploring", "Next returns to the story").await?;
+                page.keys(way_back + "").await?;
+                page.until("the story", "!document.querySelector('.exploring')").await?;
+                assert_eq!(page.text(".show .said").await?, stop);
+            }
             page.assert_no_console_errors().await
         });
     }

@@ -8,7 +8,8 @@
 //! The prose describes the cluster next to it. Braces hold an expression in the condition language, which is evaluated when
 //! the paragraph is shown ([`prose`]).
 //!
-//! A part is told either in captions or in running prose. Only `stored` knows the formats of earlier releases.
+//! A part is told either in captions or in running prose. `reading` has the reader's place in it, which a `Playthrough` moves. Only
+//! `stored` knows the formats of earlier releases.
 
 mod challenge;
 #[cfg(not(target_arch = "wasm32"))]

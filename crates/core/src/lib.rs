@@ -12,6 +12,7 @@ pub mod explain;
 pub mod lesson;
 pub mod link;
 pub mod picture;
+pub mod playthrough;
 pub mod scenario;
 pub mod scene;
 pub mod services;

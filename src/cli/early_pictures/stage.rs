@@ -24,8 +24,8 @@ pub struct Grid {
 /// The contents of the `svg` element, by width and then by height. A phone has its console below the stage, and not beside it.
 pub fn draw(state: &LabState, grid: &Grid, is_beside_console: bool) -> Vec<Vec<String>> {
     let shown = &state.run.shown;
-    let mut picture = PictureSpec::default();
-    picture.has_dials = !state.run.session().world().protocol().profile().dials.is_empty();
+    let has_dials = !state.run.session().world().protocol().profile().dials.is_empty();
+    let picture = PictureSpec { has_dials, ..PictureSpec::default() };
     let assemble = |scene: &Rc<Scene>| picture.assemble(state.run.session(), scene.clone());
     let Assembled { scene, painter } = assemble(&shown.scene);
     let before = shown.before.as_ref().map(|before| assemble(before).scene);

@@ -1,13 +1,11 @@
 //! The macro with which a page defines its own commands, so that its buttons and its handler use the same type.
 
-#[cfg(any(test, target_arch = "wasm32"))]
 use super::UiAction;
 
 /// The prefixes of all commands.
 pub(super) const PREFIXES: &str = "adversary compare console experiment explore fleet frame guide handout lab practice present read rule rules story task worksheet write";
 
 /// An enum that [`commands!`] has defined.
-#[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) trait Commands: std::str::FromStr {
     const PREFIX: &str;
 
@@ -67,7 +65,6 @@ macro_rules! commands {
             }
         }
 
-        #[cfg(any(test, target_arch = "wasm32"))]
         impl $crate::web::action::commands::Commands for $type {
             const PREFIX: &str = $prefix;
         }

@@ -1,6 +1,8 @@
 //! The commands of a lesson, whichever page it is played on.
 
 use super::commands::commands;
+use quorarium_core::lesson::player::LessonPlayer;
+use quorarium_core::playthrough::{Movement, Playthrough, Run};
 
 commands! {
     /// The commands of a lesson's text. Blocks and answers are given by their index.
@@ -38,5 +40,34 @@ commands! {
         Explain(block: usize, target: String) = "open",
         /// Opens the run on its own page.
         OpenInLab = "lab",
+    }
+}
+
+impl LessonCommand {
+    /// True if [`LessonCommand::steer`] may change the run, which must then be at rest.
+    pub fn moves_run(&self) -> bool {
+        use LessonCommand::{Back, Restart, Retry, Rewind, ShowSolution};
+        matches!(self, Back | Restart | Retry | Rewind | ShowSolution(_))
+    }
+
+    /// Passes on a command that means the same on every kind of cluster.
+    pub fn steer<R: Run>(&self, playthrough: &mut Playthrough<R>, run: &mut R) -> Movement<R> {
+        // A what-if has taken the question off the screen, but not its keys.
+        let is_in_what_if = playthrough.is_in_what_if();
+        match (self, playthrough.reading_mut()) {
+            (LessonCommand::Back, _) => return playthrough.back(run),
+            (LessonCommand::Restart, _) => return playthrough.restart(),
+            (LessonCommand::Retry, _) => return playthrough.revise(LessonPlayer::try_again, run),
+            (LessonCommand::Rewind, _) => return playthrough.revise(LessonPlayer::rewind, run),
+            (LessonCommand::ShowSolution(block), _) => {
+                return playthrough.show_solution(*block, run);
+            }
+            (LessonCommand::Choose(answer), Some(reading)) if !is_in_what_if => {
+                reading.choose(*answer)
+            }
+            (LessonCommand::Hint(block), Some(reading)) => reading.player.hint(*block),
+            _ => {}
+        }
+        Movement::None
     }
 }

@@ -35,7 +35,9 @@ pub fn page(page: &Page, protocol: &str, query: &str) -> Html {
             }
             page.lab.appearance.base.is_on_slide =
                 remote.page.embedding().is_some_and(|it| it.is_on_slide());
-            page.lab.state.hands_on.for_studio = location::is_recorded().then(Vec::new);
+            if location::is_recorded() {
+                page.lab.state.record_for_studio();
+            }
             Box::new(EmbeddedLab { page, reported: None })
         }
         Err(problem) => {

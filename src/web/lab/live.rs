@@ -81,8 +81,11 @@ pub struct LiveLab {
 impl LiveLab {
     pub fn new(remote: &Remote, mut state: LabState) -> LiveLab {
         let (handle, embedding) = (remote.handle::<LiveLab>(), remote.page.embedding());
-        state.view_options.can_present &= embedding.is_none();
         let is_embedded = embedding.is_some();
+        if is_embedded {
+            state.forbid_presenting();
+        }
+        state.follow_device(browser::prefers_reduced_motion(), browser::is_narrow());
         let listen = |kind, take: fn(&mut LiveLab, &Event) -> bool| {
             let handle = handle.clone();
             browser::on(&gloo_utils::window(), kind, move |event| {
@@ -183,7 +186,7 @@ impl LiveLab {
     /// Follows a gesture. Returns true if the picture has changed.
     fn take_pointer(&mut self, event: &Event) -> bool {
         self.focus.follows_keys &= event.type_() == "pointermove";
-        self.state.playback.hovered = pointer::hovered(event, self.state.playback.hovered);
+        self.state.playback.hover(pointer::hovered(event, self.state.playback.hovered));
         if event.type_() == "pointerdown" {
             self.pointer.guide = self.guide();
         }
@@ -259,7 +262,7 @@ impl LiveLab {
     fn explain(&mut self) {
         let allows_actions = self.allows_faults();
         let state = &mut self.state;
-        state.inquiry.help = if allows_actions { self.help } else { self.help.min(Help::Reasons) };
+        let help = if allows_actions { self.help } else { self.help.min(Help::Reasons) };
 
         let options = &state.view_options;
         // A slide with dials needs the headline of failed attempts.
@@ -267,7 +270,8 @@ impl LiveLab {
             true => !state.dials().is_empty(),
             false => !state.is_reading() && options.view != View::Tables,
         };
-        state.inquiry.stalls = if has_caption_line { self.stalls } else { Stalls::Never };
+        state.allow(help, if has_caption_line { self.stalls } else { Stalls::Never });
+        let options = &state.view_options;
 
         let is_asked =
             options.view != View::Stage || options.panel.is_some() || options.shows_quorums;
@@ -444,11 +448,11 @@ impl Playable for LiveLab {
     fn is_busy(&self) -> bool {
         self.state.sharing.is_opening
             || !self.state.waiting.is_empty()
-            || self.state.excursion.awaits_outcome()
+            || self.state.playthrough.awaits_outcome()
     }
 
     fn expect_hosts_action(&mut self) {
-        self.state.hands_on.is_from_host = true;
+        self.state.expect_hosts_action();
     }
 
     fn is_moving(&self) -> bool {
@@ -457,7 +461,6 @@ impl Playable for LiveLab {
     }
 
     fn tick(&mut self, at: f64) {
-        self.state.playback.pauses_at_consequences = self.pauses_at_consequences;
         self.state.tick(at);
         self.has_ticked = true;
     }
@@ -470,7 +473,7 @@ impl Playable for LiveLab {
                 .for_each(|action| drop(self.apply(action)));
         } else if !self.state.waiting.is_empty() && self.handle.has_failed(links::CODE) {
             self.state.waiting.clear();
-            self.state.refusal = lookup(NOT_LOADED).to_string();
+            self.state.apply(UiAction::Refuse(lookup(NOT_LOADED).to_string()));
         }
         let _names = self.state.run.session().use_display_names();
         let picture = self.chosen_picture().filter(|picture| self.can_draw(picture));
@@ -478,15 +481,14 @@ impl Playable for LiveLab {
         if let Some(picture) = picture {
             self.drawing.choose(picture, &mut self.state);
         }
-        self.state.allows_dials = self.has_story;
+        self.state.follow_page(self.has_story, self.pauses_at_consequences);
         self.follow_hands();
         self.explain();
         self.pointer.can_cut = self.can_cut();
         self.pointer.is_embedded = self.handle.page.embedding().is_some();
         let (state, handle) = (&mut self.state, &self.handle);
-        state.has_lab_bar = self.has_story && !state.view_options.is_presenting;
         if !self.has_ticked {
-            state.playback.reduced_motion = browser::prefers_reduced_motion();
+            state.follow_device(browser::prefers_reduced_motion(), browser::is_narrow());
         }
         if self.sources.need(state.view_options.source_rule.is_some()) {
             let fetch = rule_source::fetch(state.run.session().protocol());

@@ -86,9 +86,10 @@ impl LabPage {
             state.sharing.address.forget_moment();
         }
         let is_alone = remote.page.embedding().is_none();
-        state.sharing.is_embedded = !is_alone;
-        state.sharing.lacks_story_buttons =
-            remote.page.embedding().is_some_and(|it| it.options.controls != Controls::Full);
+        state.set_embedded(
+            !is_alone,
+            remote.page.embedding().is_none_or(|it| it.options.controls == Controls::Full),
+        );
         let mut lab = LiveLab::new(remote, state);
         (lab.pauses_at_consequences, lab.has_story) = (true, is_alone);
         lab.shows_console |= is_alone;
@@ -113,7 +114,7 @@ impl LabPage {
     }
 
     fn want(&mut self, wanted: Wanted) {
-        self.lab.state.sharing.is_opening = true;
+        self.lab.state.begin_opening();
         self.wanted.push(wanted);
     }
 
@@ -277,7 +278,6 @@ impl Playable for LabPage {
             && std::mem::take(&mut self.starts_fresh)
             && handle.page.mode == Mode::Alone
         {
-            state.playback.reduced_motion = browser::prefers_reduced_motion();
             state.start_fresh();
         }
         if state.view_options.is_exploring || !state.ask.queue.is_empty() {

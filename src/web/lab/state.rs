@@ -2,21 +2,24 @@
 //!
 //! Each part of the state has one owner: `run` owns the session and its view model, `playback` the displayed clock,
 //! `view_options` the display options, and [`sharing`] links, files, branches and search. `input` reads all of them to
-//! interpret a click or a key, but changes none.
+//! interpret a click or a key, but changes none. `playthrough` has the reader's place in a story or a lesson, and `steering` shows
+//! where it leads. Other code reads these fields, but changes them only through methods.
 
 pub(super) mod ask;
 mod captions;
 pub(super) mod console;
 mod dials;
-pub(crate) mod excursion;
 pub(crate) mod explained;
 mod first_clicks;
 pub(super) mod fresh;
+mod glide;
 pub(crate) mod hands_on;
 pub(crate) mod input;
 pub(crate) mod inquiry;
 mod interruption;
+pub(crate) mod lesson;
 mod lying;
+mod page;
 mod playback;
 pub(crate) mod reader;
 pub(super) mod recording;
@@ -27,45 +30,46 @@ pub mod sharing;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(super) mod splits;
 pub(crate) mod stall_line;
+pub(crate) mod steering;
 pub mod story;
 pub(crate) mod suggestions;
 mod transition;
 pub(crate) mod view_model;
 mod view_options;
+pub(crate) mod what_if;
 
 use crate::web::action::{Panel, Sheet, Spacing, UiAction};
 use crate::web::crash::{self, Notes};
 use ask::Ask;
 use console::Console;
-use excursion::Excursion;
 use hands_on::HandsOn;
 use inquiry::{Inquiry, Topic};
+use lesson::LessonView;
 use playback::Playback;
 use quorarium_core::catalog::custom::{self, is_custom};
 use quorarium_core::link::View;
-use quorarium_core::picture::layouts::plain::renamed;
 use quorarium_core::picture::layouts::space_time::Arrangement;
 use quorarium_core::picture::parts::target::Target;
 use quorarium_core::picture::shown::ShownScene;
+use quorarium_core::playthrough::{Offer, Playthrough};
 use quorarium_core::scenario::section::SectionKind;
 use quorarium_core::scenario::statement::Statement;
 use quorarium_core::scene::Scene;
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::trust;
-use quorarium_core::session::resolving::moves::Move;
 use quorarium_core::session::running::capacity::full_notice;
 use quorarium_core::session::typed_line as parser;
 use quorarium_core::session::typed_line::READER;
 use quorarium_engine::protocol::erased::AnyProtocol;
 use quorarium_engine::protocol::time::Micros;
 use quorarium_engine::sim::event::EventKind;
-use quorarium_engine::sim::history::HistoryPoint;
 use quorarium_engine::translation::{lookup, tr};
 use reader::StoryReader;
 use recording::READ_ONLY;
 use run::LabRun;
 use sharing::Sharing;
 use std::rc::Rc;
+use steering::News;
 use story::Story;
 use view_options::ViewOptions;
 
@@ -83,17 +87,16 @@ pub struct LabState {
     pub sharing: Sharing,
     /// The state of the Story panel.
     pub story: Story,
-    /// The position in the run's story.
+    /// The reader's place in a story or a lesson, and their moves.
+    pub(crate) playthrough: Playthrough,
+    /// What that place lets the page offer.
+    pub(crate) offer: Offer,
+    news: Option<News>,
     pub(crate) reader: StoryReader,
-    /// Whether the reader has left the script of a story or a lesson.
-    pub(crate) excursion: Excursion,
+    pub(crate) lesson: LessonView,
     pub(crate) hands_on: HandsOn,
     /// The reason why the last action was rejected.
     pub refusal: String,
-    /// The command or the value that a lesson asks for.
-    pub asked_for: Option<String>,
-    /// True if `asked_for` is only the lesson's next example, which no goal needs. The Write button then omits the command.
-    pub(crate) is_example: bool,
     /// The console of a service.
     pub console: Console,
     /// The state of the "Can this happen?" panel.
@@ -110,7 +113,6 @@ pub struct LabState {
     /// True if the page shows the protocol's dials.
     pub(super) allows_dials: bool,
     /// True if the lab is on its own page and shows its bottom bar.
-    #[cfg(any(target_arch = "wasm32", test))]
     pub(super) has_lab_bar: bool,
 }
 
@@ -159,11 +161,12 @@ impl LabState {
             sharing: Sharing::default(),
             story: Story::default(),
             reader: StoryReader::default(),
-            excursion: Excursion::OnScript,
+            playthrough: Playthrough::default(),
+            offer: Offer::default(),
+            news: None,
+            lesson: LessonView::default(),
             hands_on: HandsOn::default(),
             refusal: String::new(),
-            asked_for: None,
-            is_example: false,
             #[cfg(target_arch = "wasm32")]
             node_marks: Vec::new(),
             console: Console::default(),
@@ -172,7 +175,6 @@ impl LabState {
             fresh: None,
             waiting: Vec::new(),
             allows_dials: false,
-            #[cfg(any(target_arch = "wasm32", test))]
             has_lab_bar: false,
         }
     }
@@ -180,12 +182,12 @@ impl LabState {
     /// The command that a client would send next: what a lesson asks for, otherwise x=1, x=2 and so on.
     pub(crate) fn next_command(&self) -> String {
         let sent = self.run.shown.scene.requests;
-        self.asked_for.clone().unwrap_or_else(|| format!("x={}", sent + 1))
+        self.offer.asked_for.clone().unwrap_or_else(|| format!("x={}", sent + 1))
     }
 
     /// A generated sentence or a label, with a lesson's names for its values.
     pub fn reworded(&self, text: &str) -> String {
-        renamed(text, &self.run.session().renamed_words())
+        self.run.session().reworded(text)
     }
 
     /// The scene on the stage and its time. During a transition, this is the scene before the step.
@@ -434,7 +436,7 @@ impl LabState {
         }
     }
 
-    /// Performs a statement. One that changes a script's run is performed on a detour, so that the author's branch stays unchanged.
+    /// Performs a statement, and shows what it has done.
     pub(super) fn perform(&mut self, statement: &Statement) {
         if let Some(actions) = self.hands_on.for_studio.as_mut().filter(|_| statement.is_action()) {
             actions.push(statement.to_string());
@@ -444,19 +446,20 @@ impl LabState {
 
         let scenario = self.run.session().to_scenario();
         crash::note(Notes { scenario, action: statement.to_string() });
-        let start = HistoryPoint::of(self.run.session().world());
-        let position = start.step;
-        let detour = if statement.is_action() { self.protect_script() } else { None };
 
-        let (run, playback) = (&mut self.run, &mut self.playback);
         // The action should happen at the displayed time, so the simulation first catches up with the clock. At an earlier
         // step, catching up would start a new branch, so the action happens at the step's own time.
-        let waited = playback.clock.saturating_sub(run.session().now());
-        if position == run.session().last_step() && waited > Micros::ZERO {
-            let _ = run.session_mut().perform(&Statement::Run(waited));
-        }
-        let action = Move::of(statement, run.session().world());
-        match run.session_mut().perform(statement) {
+        let session = self.run.session();
+        let position = session.position();
+        let waited = if position == session.last_step() {
+            self.playback.clock.saturating_sub(session.now())
+        } else {
+            Micros::ZERO
+        };
+        let done = self.act(waited, statement);
+
+        let (run, playback) = (&mut self.run, &mut self.playback);
+        match done {
             Ok(()) => {
                 self.view_options.selected.take_if(|target| self.hands_on.bubble == Some(*target));
                 run.forget_after(position);
@@ -472,9 +475,7 @@ impl LabState {
                 if matches!(statement, Statement::Switch { .. } | Statement::Branch { .. }) {
                     playback.is_playing = false;
                     run.forget_after(0);
-                    self.stay();
-                } else if statement.is_action() {
-                    self.note_move(start, action);
+                    self.playthrough.stay();
                 }
             }
             Err(refusal) => {
@@ -482,13 +483,9 @@ impl LabState {
                     true => lookup(READ_ONLY).to_string(),
                     false => refusal.message,
                 };
-                if let Some(name) = detour {
-                    run.drop_detour(&name);
-                }
             }
         }
 
-        let (run, playback) = (&mut self.run, &mut self.playback);
         // A rejected action leaves the clock alone, unless it took some steps before it was rejected.
         if self.refusal.is_empty() || run.session().position() != position {
             playback.cut_to(run);
@@ -526,7 +523,7 @@ impl LabState {
         self.view_options.is_at_history = None;
         self.fresh = None;
         self.reader = StoryReader::default();
-        self.excursion = Excursion::OnScript;
+        self.playthrough = Playthrough::default();
         self.console.forget_run();
         self.ask.is_stale = true;
         self.view_options.is_exploring &= !self.run.session().world().has_code();

@@ -1,6 +1,6 @@
 //! Draws a lesson's bar: Back, the main button, Replay and the progress, and the controls of the cluster while the reader acts.
 
-use super::part::{LessonPart, RunState};
+use super::part::{PartView, RunState};
 use crate::web::action::LessonCommand;
 use crate::web::icons;
 use crate::web::widgets::icon::icon;
@@ -8,12 +8,12 @@ use quorarium_core::lesson::passage::Kind;
 use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
-impl LessonPart {
+impl PartView<'_> {
     /// `controls` act on the cluster, and take the place of Replay and Read as text.
     pub(super) fn bar(&self, run: &RunState, controls: Option<Html>, offers_lab: bool) -> Html {
-        let reading = &self.reading;
+        let reading = self.reading;
         let is_first = reading.at() == 0 && self.before().is_none();
-        let is_disabled = is_first && !run.has_moves && !reading.is_in_what_if();
+        let is_disabled = is_first && !run.has_moves && !self.is_in_what_if;
         let is_challenge = reading.player.has_turn() && reading.passage().kind == Kind::Goals;
         let can_restart = reading.has_open_goal() || is_challenge;
         let offers_lab = offers_lab && reading.passage().kind != Kind::Summary;
@@ -25,7 +25,7 @@ impl LessonPart {
                     { icon(icons::LEFT) }<span>{ if run.has_moves { tr!("Undo") } else { tr!("Back") } }</span>
                 </button>
                 { self.main_button(run) }
-                <button type="button" class="btn quiet replay" hidden={reading.is_acting() && controls.is_some() || can_restart} aria-disabled={(!run.has_movement).then_some("true")} data-do={LessonCommand::Replay}>
+                <button type="button" class="btn quiet replay" hidden={self.is_acting() && controls.is_some() || can_restart} aria-disabled={(!run.has_movement).then_some("true")} data-do={LessonCommand::Replay}>
                     { icon(icons::RESET) }<span>{ tr!("Replay") }</span>
                 </button>
                 <button type="button" class="btn quiet restart" hidden={!can_restart} title={tr!("Restart part (R)")} data-do={LessonCommand::Restart}>
@@ -43,16 +43,18 @@ impl LessonPart {
 
     /// A new part is a new page, whose text a screen reader reads as this button's description.
     fn main_button(&self, run: &RunState) -> Html {
-        let reading = &self.reading;
+        let reading = self.reading;
         let is_end =
             reading.at() + 1 == reading.passages().len() && self.at + 1 == self.lesson.own_parts();
         let scrolls = self.scrolls_first(run.is_replaying);
 
         let invited = run.invited.filter(|_| !scrolls && !self.awaits_result(run.is_replaying));
+        let awaits_outcome = run.what_if.as_ref().is_some_and(|words| !words.is_final);
         let (label, command) = match reading.passage().kind {
             _ if scrolls => (tr!("Continue"), LessonCommand::Continue),
             _ if let Some((label, _)) = invited => (label, LessonCommand::Continue),
-            _ if reading.is_in_what_if() => (tr!("Back to the story"), LessonCommand::Continue),
+            _ if awaits_outcome => (tr!("Skip to the result"), LessonCommand::Continue),
+            _ if self.is_in_what_if => (tr!("Back to the story"), LessonCommand::Continue),
             _ if reading.has_open_goal() && run.is_replaying => {
                 (tr!("Skip to the result"), LessonCommand::Continue)
             }
@@ -68,12 +70,13 @@ impl LessonPart {
             }
             _ => (tr!("Continue"), LessonCommand::Continue),
         };
-        let leading_icon =
-            invited.map(|(_, data)| data).or(reading.is_in_what_if().then_some(icons::RETURN));
+        let leading_icon = invited
+            .map(|(_, data)| data)
+            .or((self.is_in_what_if && !awaits_outcome).then_some(icons::RETURN));
         html! {
             <button type="button" class={classes!("btn", "lead-on", (!reading.has_open_goal()).then_some("pri"), scrolls.then_some("scrolls"))}
                 data-do={command} aria-describedby="caption" title={is_end.then(|| tr!("Next: {title}", title = self.next().1))}>
-                { leading_icon.map(icon) }<b>{ label }</b>if scrolls || (!reading.is_acting() && invited.is_none()) { { icon(icons::RIGHT) } }
+                { leading_icon.map(icon) }<b>{ label }</b>if scrolls || (!self.is_acting() && invited.is_none()) { { icon(icons::RIGHT) } }
             </button>
         }
     }

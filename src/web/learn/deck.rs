@@ -2,7 +2,7 @@
 
 use super::lesson::LabLesson;
 use super::narrative::Medium;
-use super::part::LessonPart;
+use super::part::PartView;
 use crate::web::action::{LessonCommand, UiAction};
 use crate::web::browser::lazy::lazy;
 use crate::web::lab::live::deck::{self, Extras, Stride};
@@ -41,7 +41,7 @@ impl Deck for LessonDeck {
         is_frozen: bool,
     ) -> Option<presenter::Slide> {
         let lesson: &LabLesson = find(page)?;
-        let (part, run) = (&lesson.part, lesson.run_state());
+        let (part, run) = (&lesson.part(), lesson.run_state());
         self.later_round.take_if(|_| part.open_question().is_none());
 
         let title = part.stop_title(&run);
@@ -95,14 +95,14 @@ impl Deck for LessonDeck {
     fn apply(&mut self, page: &mut dyn Playable, action: UiAction) -> Result<(), String> {
         let Some(lesson) = find::<LabLesson>(page) else { return Ok(()) };
         let waits = !lesson.lab.state.is_lecturers_detour()
-            && lesson.part.reading.next().is_some()
+            && lesson.lab.state.reading().next().is_some()
             && !lesson.is_replaying();
         match action {
             UiAction::StepBy(1) | UiAction::TogglePlay if waits => {
                 self.go_on(lesson, Stride::Step, false);
                 Ok(())
             }
-            UiAction::Press(_) if lesson.is_in_turns() => page.apply(action),
+            UiAction::Press(_) if lesson.lab.state.playthrough.is_in_turns() => page.apply(action),
             action => deck::apply(page, action),
         }
     }
@@ -113,35 +113,37 @@ impl Deck for LessonDeck {
 }
 
 impl LessonDeck {
-    fn round(&self, part: &LessonPart) -> Option<Round> {
+    fn round(&self, part: &PartView) -> Option<Round> {
         part.open_question().map(|_| self.later_round.unwrap_or(Round::Vote))
     }
 
     /// The next click. A room that agrees needs no second vote, so a step goes straight to the answer.
     fn go_on(&mut self, lesson: &mut LabLesson, stride: Stride, is_frozen: bool) {
-        let reading = &lesson.part.reading;
+        let reading = lesson.lab.state.reading();
         let round =
-            self.round(&lesson.part).and_then(Round::next).filter(|_| stride != Stride::Step);
-        match reading.open_goal() {
-            _ if round.is_some() => self.later_round = round,
-            // A remote has no other way to what follows a goal.
-            Some(block) if !lesson.is_replaying() => lesson.run(LessonCommand::ShowSolution(block)),
-            // Leaving this part would lose the frozen picture.
-            None if is_frozen && reading.next().is_none() => {}
-            _ => lesson.go_on(),
+            self.round(&lesson.part()).and_then(Round::next).filter(|_| stride != Stride::Step);
+
+        // Leaving this part would lose the frozen picture.
+        let would_leave = reading.next().is_none() && !reading.has_open_goal();
+        if round.is_some() {
+            self.later_round = round;
+        } else if !(is_frozen && would_leave) {
+            lesson.lab.state.go_on();
+            lesson.follow_news();
         }
     }
 
     fn go_back(&mut self, lesson: &mut LabLesson, is_frozen: bool) {
-        if self.later_round.take().is_none() && !(is_frozen && lesson.part.reading.at() == 0) {
-            lesson.go_back();
+        if self.later_round.take().is_none() && !(is_frozen && lesson.lab.state.reading().at() == 0)
+        {
+            lesson.run(LessonCommand::Back);
             // The room has voted on this question already.
-            self.later_round = lesson.part.open_question().map(|_| Round::VoteAgain);
+            self.later_round = lesson.part().open_question().map(|_| Round::VoteAgain);
         }
     }
 
     fn notes(&self, lesson: &LabLesson, is_frozen: bool) -> NotesUpdate {
-        let (part, state) = (&lesson.part, &lesson.lab.state);
+        let (part, state) = (&lesson.part(), &lesson.lab.state);
         let seen = part.reading.shown().seen();
         let left_off = |passage: &Passage| {
             let blocks = passage.blocks().filter(|block| part.is_for_notes(*block, passage));
@@ -177,8 +179,8 @@ impl LessonDeck {
     }
 
     /// Describes what the next click will do.
-    fn next_click(&self, part: &LessonPart, is_frozen: bool) -> String {
-        let reading = &part.reading;
+    fn next_click(&self, part: &PartView, is_frozen: bool) -> String {
+        let reading = part.reading;
         if let Some(round) = self.round(part) {
             return round
                 .next()
@@ -198,5 +200,5 @@ impl LessonDeck {
 
 /// True if the author's words no longer describe the picture. A goal is meant to be tried, so it keeps its heading.
 fn is_on_detour(lesson: &LabLesson) -> bool {
-    lesson.lab.state.is_lecturers_detour() && !lesson.part.reading.has_open_goal()
+    lesson.lab.state.is_lecturers_detour() && !lesson.lab.state.reading().has_open_goal()
 }

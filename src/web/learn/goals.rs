@@ -1,6 +1,6 @@
 //! Draws the goals of a part, with their buttons, their hints, and the ways out of an attempt that has gone wrong.
 
-use super::part::{LessonPart, RunState};
+use super::part::{PartView, RunState};
 use crate::web::action::LessonCommand;
 use crate::web::icons;
 use crate::web::lab::view::named_nodes::with_marks;
@@ -15,7 +15,7 @@ use yew::prelude::*;
 const BULB: &str =
     "M9.500 17.500c0-2-3-3.500-3-7.300a5.500 5.500 0 1 1 11 0c0 3.800-3 5.300-3 7.300zM10 20.500h4";
 
-impl LessonPart {
+impl PartView<'_> {
     /// The goals of a passage. They are numbered among all goals of the part.
     pub(super) fn goals(&self, passage: &Passage, state: &RunState) -> Html {
         let (shown, all) = (self.reading.shown(), self.lesson.parts[self.at].goals());

@@ -1,22 +1,24 @@
 //! A part of a lesson that is played in a lab.
 
-mod commands;
-mod glide;
 mod stage;
-mod turns;
+mod turn_line;
 
 use super::deck;
 use super::figure::Figure;
 use super::multi_raft::PartOf;
 use super::narrative::Medium;
-use super::part::{LessonPart, RunState};
+use super::part::{LessonPart, PartView, RunState};
+use super::sight::Wanted;
 use crate::web::action::UiAction;
+use crate::web::action::{Commands, LessonCommand};
 use crate::web::browser::lazy::Lazy;
+use crate::web::browser::location;
 use crate::web::experiments::Experiments;
 use crate::web::icons;
 use crate::web::keys::Key;
 use crate::web::lab::live::LiveLab;
 use crate::web::lab::state::LabState;
+use crate::web::lab::state::steering::News;
 use crate::web::lab::view::acts::acts;
 use crate::web::lab::view::tags::icon_of;
 use crate::web::player::address::Snapshot;
@@ -27,38 +29,21 @@ use crate::web::player::{Playable, built_around, player};
 use crate::web::widgets::icon::icon;
 use crate::web::widgets::root::Root;
 use crate::web::widgets::transport::play_button;
-use glide::Glide;
 use quorarium_core::lesson::Control;
-use quorarium_core::lesson::player::{LessonPlayer, Pending};
-use quorarium_core::lesson::reading::Reading;
+use quorarium_core::lesson::player::LessonPlayer;
 use quorarium_core::lesson::solution::Solution;
-use quorarium_core::link::{Query, View};
+use quorarium_core::link::Query;
 use quorarium_core::picture::parts::layout::Beside;
-use quorarium_core::picture::parts::target::Target;
 use quorarium_core::scenario::picture_parts::PicturePart;
 use quorarium_core::session::Session;
 use quorarium_engine::translation::tr;
-use std::cell::RefCell;
-use turns::TurnLine;
+use turn_line::TurnLine;
 use yew::prelude::*;
 
-thread_local! {
-    /// The reader's place in the lesson whose run is open in the lab.
-    static LEFT_FOR_LAB: RefCell<Option<Reading>> = const { RefCell::new(None) };
-}
-
 pub struct LabLesson {
-    pub part: LessonPart,
+    part: LessonPart,
     pub lab: LiveLab,
     figure: Option<Figure>,
-    /// The view that the author chose last.
-    authors_view: View,
-    /// True if anything moves on the way to this stop.
-    has_movement: bool,
-    /// The end of that movement, which follows its last step.
-    glide: Option<Glide>,
-    /// What the link under the pointer or the focus points at.
-    looked_at: Option<Target>,
     turn_line: TurnLine,
 }
 
@@ -73,49 +58,33 @@ pub fn page(
     let here = Destination::Lesson(page.lesson_address(&source, at));
     let from_lab = page.take_over::<LabState>(&here);
     let from_lab = from_lab.filter(|state| state.run.session().protocol() == protocol);
-    let from_lab = LEFT_FOR_LAB.take().zip(from_lab);
+    let from_lab = from_lab.and_then(LabState::return_to_lesson);
     let is_returning = from_lab.is_some();
-    let (reading, mut state) = match from_lab {
-        Some(left) => left,
+    let state = match from_lab {
+        Some(state) => state,
         None => {
-            let (reader, session) = LessonPlayer::enter(lesson.clone(), at).map_err(|wrong| {
+            let (reader, session) = LessonPlayer::enter(lesson, at).map_err(|wrong| {
                 tr!("Couldn't open this part: {why}.", why = wrong.error.message)
             })?;
-            (Reading::new(reader), LabState::new(session))
+            LabState::of_lesson(reader, session)
         }
     };
-    if state.sharing.from_lesson.take().is_some() {
-        state.run.retranslate();
-    }
-    if reading.player.has_turn() {
-        state.playback.set_speed(turns::SPEED);
-    }
-    state.view_options.view = View::Stage;
-    state.view_options.shows_history = lesson.parts[at].shows_history().then_some(true);
 
-    let linked = Query::parse(query).parsed("stop").map(|number| reading.linked(number));
+    let linked = Query::parse(query).parsed("stop").map(|number| state.reading().linked(number));
     Ok(player(page, query, move |remote, _| {
-        let figure = Figure::of(&reading.player, experiments);
-        let part = LessonPart::new(remote, source, reading, Solution::grade::<Session>);
+        let figure = Figure::of(&state.reading().player, experiments);
+        let part = LessonPart::new(remote, source, state.reading(), Solution::grade::<Session>);
         let mut lab = LiveLab::new(remote, state);
         lab.appearance.beside =
             if part.hides(PicturePart::Count) { Beside::Logs } else { Beside::All };
 
-        let mut lesson = LabLesson {
-            figure,
-            authors_view: View::Stage,
-            has_movement: false,
-            glide: None,
-            looked_at: None,
-            turn_line: TurnLine::default(),
-            part,
-            lab,
-        };
-        match lesson.part.opens_at_end() {
-            _ if is_returning => lesson.return_from_lab(),
-            true => lesson.go_to(usize::MAX, false),
-            false => lesson.go_to(linked.unwrap_or_default(), true),
+        if part.opens_at_end() && !is_returning {
+            lab.state.go_to_passage(usize::MAX, false);
+        } else if !is_returning {
+            lab.state.go_to_passage(linked.unwrap_or_default(), true);
         }
+        let mut lesson = LabLesson { part, lab, figure, turn_line: TurnLine::default() };
+        lesson.follow_news();
         Box::new(lesson)
     }))
 }
@@ -125,14 +94,61 @@ impl LabLesson {
         self.lab.state.playback.is_replaying()
     }
 
-    fn is_presenting(&self) -> bool {
-        self.lab.state.view_options.is_presenting
+    pub(super) fn part(&self) -> PartView<'_> {
+        self.part.at_place(self.lab.state.reading(), self.lab.state.playthrough.is_in_what_if())
+    }
+
+    pub(super) fn run(&mut self, command: LessonCommand) {
+        match command {
+            LessonCommand::Continue
+                if self.part().scrolls_first(self.is_replaying())
+                    && self.part.sight.turn_page() => {}
+            LessonCommand::NextPart => {
+                self.part.leave(true, self.lab.state.view_options.is_presenting)
+            }
+            LessonCommand::OpenInLab => self.open_in_lab(),
+            command => {
+                self.lab.state.run_in_lesson(&command);
+                if command == LessonCommand::Replay && self.lab.state.has_movement() {
+                    self.part.sight.want(Wanted::Picture);
+                }
+                self.part.command(command, self.lab.state.reading());
+            }
+        }
+        self.follow_news();
+    }
+
+    /// Lets the text, the figure and the address follow what the lab's state has done.
+    pub(super) fn follow_news(&mut self) {
+        let (news, is_figure_stale) = self.lab.state.take_news();
+        if is_figure_stale {
+            self.figure.iter_mut().for_each(Figure::clear);
+        }
+
+        let state = &self.lab.state;
+        match news {
+            Some(News::Arrived) => self.part.arrived(state.reading()),
+            Some(News::Acted) => self.part.acted(state.reading()),
+            Some(News::Beyond { is_forward }) => {
+                self.part.leave(is_forward, state.view_options.is_presenting)
+            }
+            None => {}
+        }
+    }
+
+    fn open_in_lab(&mut self) {
+        self.lab.handle.handle().leave(|LabLesson { part, lab, .. }| {
+            let mut state = lab.state;
+            state.leave_lesson(part.address(), lab.drawing.chosen.as_viewers_choice());
+            location::visit(&format!("#/lab/{}", state.run.session().protocol()));
+            part.page.hand_over(Destination::Lab, state);
+        });
     }
 
     pub(crate) fn run_state(&self) -> RunState<'_> {
         let state = &self.lab.state;
-        let (session, reading) = (state.run.session(), &self.part.reading);
-        let invited = state.hands_on.invited.as_ref();
+        let session = state.run.session();
+        let invited = state.offer.invited.as_ref();
         RunState {
             facts: session.facts(),
             protocol: Some(session.protocol()),
@@ -141,30 +157,24 @@ impl LabLesson {
             marks: &state.node_marks,
             is_replaying: self.is_replaying(),
             is_running: state.playback.is_running(),
-            has_movement: state.excursion.is_what_if()
-                || (self.has_movement && !reading.player.has_strayed(session)),
+            has_movement: state.has_movement(),
             invited: invited.map(|invited| (&*invited.label, icon_of(&invited.action))),
             what_if: state.what_if_words(),
-            has_moves: state.excursion.has_moves() || self.can_undo_move(),
-            turn: self.is_in_turns().then_some(&self.turn_line.words),
+            has_moves: state.playthrough.undoable() > 0,
+            turn: self.lab.state.playthrough.is_in_turns().then_some(&self.turn_line.words),
         }
     }
 
     /// The buttons that the reader may use here.
     fn offered(&self) -> &[Control] {
-        let reading = &self.part.reading;
-        let is_over = reading.follows_goal() && reading.player.pending() != Pending::Goals;
-        match reading.is_in_what_if() {
-            true => &Control::ALL,
-            false if is_over || reading.is_done() && reading.solved() > 0 => &[],
-            false => reading.shown().controls(),
-        }
+        let state = &self.lab.state;
+        if state.playthrough.is_in_what_if() { &Control::ALL } else { state.reading().controls() }
     }
 
     /// The controls of the cluster, if the reader is meant to use any.
     fn cluster_controls(&self) -> Option<Html> {
         let state = &self.lab.state;
-        let has_clock = self.part.reading.is_acting() && !self.is_in_turns();
+        let has_clock = self.lab.state.is_acting() && !self.lab.state.playthrough.is_in_turns();
         // A what-if plays by itself. An embed has no lab to go to, so it also allows free play.
         if state.what_if_words().is_some() && self.part.page.embedding().is_none() {
             return None;
@@ -189,14 +199,14 @@ impl Playable for LabLesson {
     fn class(&self) -> String {
         let left_out = Control::ALL.iter().filter(|control| !self.offered().contains(control));
         let left_out = String::from_iter(left_out.map(|control| format!(" no-{}", control.name())));
-        let pinned = if self.part.points_at_picture() { " pins-picture" } else { "" };
-        format!("{} {}{left_out}{pinned}", self.part.class(), self.picture_classes())
+        let pinned = if self.part().points_at_picture() { " pins-picture" } else { "" };
+        format!("{} {}{left_out}{pinned}", self.part().class(), self.picture_classes())
     }
 
     fn view(&self) -> Html {
-        let (part, state, parts) = (&self.part, &self.lab.state, self.lab.parts());
+        let (part, state, parts) = (self.part(), &self.lab.state, self.lab.parts());
         let run = self.run_state();
-        let figure = html! { if !self.figure_replaces_logs() && part.reading.plot().is_none() { { self.figure(Figure::in_text) } } };
+        let figure = html! { if !self.figure_replaces_logs() && part.plot().is_none() { { self.figure(Figure::in_text) } } };
         let controls = self.cluster_controls();
 
         // The controls of the cluster leave no room in the bar.
@@ -220,9 +230,9 @@ impl Playable for LabLesson {
         // The text announces itself, so the lab speaks only of what the reader does to the cluster.
         let root = self.lab.root();
         let state = &self.lab.state;
-        let is_narrated = (self.part.reading.is_acting() || state.excursion.has_left())
+        let is_narrated = (self.lab.state.is_acting() || state.playthrough.has_left())
             && state.what_if_words().is_none()
-            && (!self.is_in_turns() || !state.refusal.is_empty());
+            && (!self.lab.state.playthrough.is_in_turns() || !state.refusal.is_empty());
         Root {
             announcements: if is_narrated { root.announcements.clone() } else { Html::default() },
             ..root
@@ -238,26 +248,12 @@ impl Playable for LabLesson {
     }
 
     fn unfinished(&self) -> Option<Query> {
-        let mut work = self.part.reading.record(self.lab.state.run.session());
-        if work.get("run").is_some() {
-            work.push("replaying", &self.is_replaying().to_string());
-            work = work.and(self.lab.state.record_what_if());
-        }
-        Some(self.lab.unfinished()?.and(work))
+        Some(self.lab.unfinished()?.and(self.lab.state.record_lesson()))
     }
 
     fn resume(&mut self, work: &Query) {
-        if let Some(run) = self.part.reading.resume(work) {
-            self.arrive(Some(run), false);
-            if work.parsed("replaying") == Some(true) {
-                self.lab.state.apply(UiAction::End);
-            }
-            if let Some(record) = work.parsed::<String>(LabState::WHAT_IF)
-                && self.part.reading.is_in_what_if()
-            {
-                self.lab.state.resume_what_if(&record);
-            }
-        }
+        self.lab.state.resume_lesson(work);
+        self.follow_news();
         self.lab.resume(work);
     }
 
@@ -265,40 +261,32 @@ impl Playable for LabLesson {
         let options = &self.lab.state.view_options;
         let is_covered =
             options.sheet.is_some() || (options.is_presenting && options.panel.is_some());
-        self.part.key_action(key).filter(|_| !is_covered)
+        // At an ordinary goal, the reader has the lab's clock, and the arrows step it.
+        let has_clock =
+            self.lab.state.reading().has_open_goal() && !self.lab.state.playthrough.is_in_turns();
+        self.part().key_action(key, has_clock).filter(|_| !is_covered)
     }
 
     fn apply(&mut self, action: UiAction) -> Result<(), String> {
-        self.perform(action)
-    }
-
-    fn is_moving(&self) -> bool {
-        self.glide.is_some() || self.lab.is_moving()
-    }
-
-    fn tick(&mut self, at: f64) {
-        self.lab.tick(at);
-        if !self.is_replaying() {
-            self.glide.iter_mut().for_each(|glide| glide.tick(at));
+        if let Some(command) = LessonCommand::of(&action) {
+            self.run(command);
+        } else if !self.lab.ends_drag(&action)
+            && let Some(action) = self.lab.state.apply_in_lesson(action)
+        {
+            self.lab.apply(action)?;
         }
+        self.follow_news();
+        Ok(())
     }
 
     fn refresh(&mut self) {
-        if let Some(glide) = self.glide.as_ref().filter(|_| !self.is_replaying()) {
-            self.lab.state.playback.clock = glide.clock();
-        }
-        self.glide.take_if(|glide| glide.is_over());
+        self.lab.state.follow_lesson();
+        self.follow_news();
+        let state = &self.lab.state;
+        self.part.follow(state.reading(), state.run.session(), state.playback.is_replaying());
 
-        if self.is_replaying() {
-            // The reader may leave before their move has played to its end.
-            self.part.notice_work(self.lab.state.run.session());
-        } else {
-            self.follow_run();
-        }
-        self.part.follow_replay(self.is_replaying());
-        self.offer_moves();
         self.choose_picture();
-        if self.is_in_turns() {
+        if self.lab.state.playthrough.is_in_turns() {
             self.describe_turn();
         }
         self.lab.refresh();

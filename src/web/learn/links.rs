@@ -1,6 +1,6 @@
 //! Where a part stands in its lesson and its course, and the links that lead away from it.
 
-use super::part::LessonPart;
+use super::part::{LessonPart, PartView};
 use crate::web::action::LessonCommand;
 use crate::web::browser::location;
 use crate::web::icons;
@@ -185,32 +185,6 @@ impl LessonPart {
         }
     }
 
-    /// Draws the link to this place on the lesson's static page, if there is one. The lesson stays open in its own tab.
-    pub(super) fn as_text(&self) -> Html {
-        let is_built_in = matches!(&self.source, LessonSource::Ours(id) if lessons().any(|lesson| lesson.id == id));
-        let has_pages = location::has_manual() || !location::has_folder();
-        if !is_built_in
-            || !has_pages
-            || self.page.embedding().is_some()
-            || self.at >= self.lesson.own_parts()
-        {
-            return Html::default();
-        }
-
-        let language = if self.lesson.lang == ENGLISH {
-            String::new()
-        } else {
-            format!("{}/", self.lesson.lang)
-        };
-        let href = format!("./learn/{}/{language}#{}", self.lesson.id, self.anchor());
-        let label = tr!("Read as text");
-        html! {
-            <a class="btn quiet as-text" {href} target="_blank" title={label} aria-label={label} data-back={tr!("Back")}>
-                { icon::icon(LINES) }<span>{ label }</span>
-            </a>
-        }
-    }
-
     /// Draws the link to the work that the reader has left in this part, until their first move.
     pub(super) fn resume_link(&self) -> Html {
         html! {
@@ -220,31 +194,6 @@ impl LessonPart {
                     <a class="web" href={resuming(self.address())}>{ tr!("Resume") }</a>
                 </p>
             }
-        }
-    }
-
-    /// Draws the link that ends a review question, and leads to the lesson that it was about.
-    pub(super) fn reviewed_lesson(&self) -> Html {
-        let lesson = self.lesson.recalled_in(self.at).filter(|_| self.reading.is_done());
-        let Some((lesson, part)) = lesson.zip(self.lesson.parts.get(self.at)) else {
-            return Html::default();
-        };
-
-        let address = self.source.sibling(lesson).map(|source| source.address(0));
-        html! { <p class="dim">{ tr!("From ") }<a class="web" href={address}>{ &part.title }</a></p> }
-    }
-
-    /// The id of the present passage on the lesson's static page.
-    fn anchor(&self) -> String {
-        let passage = self.reading.passage();
-        let stops = self.lesson.parts[self.at].numbered_stops();
-        let stop = stops.iter().find(|stop| passage.blocks().contains(&stop.block));
-        match stop {
-            _ if passage.kind == Kind::Summary => "summary-1".to_string(),
-            Some(stop) if self.reading.player.own_part().has_captions => {
-                anchor(self.at, stop.block)
-            }
-            _ => format!("part-{}", self.at + 1),
         }
     }
 
@@ -295,5 +244,58 @@ impl LessonPart {
             html! { <p class="see-also">{ tr!("Practice") }{ ": " }<a class="web" href={address} {target}>{ lookup(title) }</a></p> }
         };
         taught_in(&self.lesson.id).map(link).collect()
+    }
+}
+
+impl PartView<'_> {
+    /// Draws the link to this place on the lesson's static page, if there is one. The lesson stays open in its own tab.
+    pub(super) fn as_text(&self) -> Html {
+        let is_built_in = matches!(&self.source, LessonSource::Ours(id) if lessons().any(|lesson| lesson.id == id));
+        let has_pages = location::has_manual() || !location::has_folder();
+        if !is_built_in
+            || !has_pages
+            || self.page.embedding().is_some()
+            || self.at >= self.lesson.own_parts()
+        {
+            return Html::default();
+        }
+
+        let language = if self.lesson.lang == ENGLISH {
+            String::new()
+        } else {
+            format!("{}/", self.lesson.lang)
+        };
+        let href = format!("./learn/{}/{language}#{}", self.lesson.id, self.anchor());
+        let label = tr!("Read as text");
+        html! {
+            <a class="btn quiet as-text" {href} target="_blank" title={label} aria-label={label} data-back={tr!("Back")}>
+                { icon::icon(LINES) }<span>{ label }</span>
+            </a>
+        }
+    }
+
+    /// Draws the link that ends a review question, and leads to the lesson that it was about.
+    pub(super) fn reviewed_lesson(&self) -> Html {
+        let lesson = self.lesson.recalled_in(self.at).filter(|_| self.reading.is_done());
+        let Some((lesson, part)) = lesson.zip(self.lesson.parts.get(self.at)) else {
+            return Html::default();
+        };
+
+        let address = self.source.sibling(lesson).map(|source| source.address(0));
+        html! { <p class="dim">{ tr!("From ") }<a class="web" href={address}>{ &part.title }</a></p> }
+    }
+
+    /// The id of the present passage on the lesson's static page.
+    fn anchor(&self) -> String {
+        let passage = self.reading.passage();
+        let stops = self.lesson.parts[self.at].numbered_stops();
+        let stop = stops.iter().find(|stop| passage.blocks().contains(&stop.block));
+        match stop {
+            _ if passage.kind == Kind::Summary => "summary-1".to_string(),
+            Some(stop) if self.reading.player.own_part().has_captions => {
+                anchor(self.at, stop.block)
+            }
+            _ => format!("part-{}", self.at + 1),
+        }
     }
 }

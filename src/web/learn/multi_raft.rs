@@ -2,12 +2,12 @@
 
 use super::experiment::experiment;
 use super::narrative::Medium;
-use super::part::{CONTINUE, LessonPart, RunState, button};
+use super::part::{LessonPart, PartView, RunState};
 use super::score::Grader;
 use crate::web::action::{Commands, LessonCommand, UiAction};
-use crate::web::browser::{self, lazy::lazy};
+use crate::web::browser::lazy::lazy;
 use crate::web::keys::Key;
-use crate::web::lab::state::excursion::what_if::WhatIfWords;
+use crate::web::lab::state::what_if::WhatIfWords;
 use crate::web::multi_raft::{self, MultiRaftPage, icon_of, refusal};
 use crate::web::player::header::Toolbar;
 use crate::web::player::page::Page;
@@ -23,6 +23,7 @@ use quorarium_core::picture::charts::multi_raft::actions::{self, Action};
 use quorarium_core::picture::charts::multi_raft::{Moment, still};
 use quorarium_core::picture::markup::stylesheet::{Theme, stylesheet};
 use quorarium_core::picture::stills::still::COLUMN;
+use quorarium_core::playthrough::{Movement, Pace, Playthrough, Run, Way};
 use quorarium_core::scenario::parse::parse_line;
 use quorarium_core::scene::consequences::rules_off_label;
 use quorarium_core::session::running::multi_raft::MultiRaftSession;
@@ -56,8 +57,13 @@ fn draw(page: &Page, query: &str, (lesson, source, at): PartOf) -> Result<Html, 
     let linked = Query::parse(query).parsed("stop").map(|number| reading.linked(number));
     let session = linked.and_then(|index| reading.go_to(index, &mut session)).unwrap_or(session);
     Ok(player(page, query, |remote, _| {
-        let part = LessonPart::new(remote, source, reading, GRADE);
-        Box::new(MultiRaftLesson { part, page: MultiRaftPage::for_lesson(remote, session) })
+        let part = LessonPart::new(remote, source, &reading, GRADE);
+        let playthrough = Playthrough::of_lesson(reading);
+        Box::new(MultiRaftLesson {
+            part,
+            playthrough,
+            page: MultiRaftPage::for_lesson(remote, session),
+        })
     }))
 }
 
@@ -71,160 +77,131 @@ fn stills(lesson: Rc<Lesson>, part: usize) -> Option<Stills> {
 
 struct MultiRaftLesson {
     part: LessonPart,
+    playthrough: Playthrough<MultiRaftSession>,
     page: MultiRaftPage,
 }
 
+fn reading(playthrough: &Playthrough<MultiRaftSession>) -> &Reading {
+    playthrough.reading().expect("this page plays only lessons")
+}
+
 impl MultiRaftLesson {
+    fn part(&self) -> PartView<'_> {
+        self.part.at_place(reading(&self.playthrough), self.playthrough.is_in_what_if())
+    }
+
     fn run(&mut self, command: LessonCommand) -> Result<(), String> {
-        let (part, Some(session)) = (&mut self.part, &mut self.page.session) else { return Ok(()) };
-        let from = match command {
-            LessonCommand::Continue
-                if part.scrolls_first(self.page.clock.is_replaying()) && part.sight.turn_page() =>
-            {
-                None
-            }
-            LessonCommand::Continue => return self.step(true, false),
-            LessonCommand::Back => return self.step(false, false),
-            LessonCommand::Replay => self.movement().map(|from| from.0),
-            LessonCommand::Restart => {
-                let run = part.reading.restart();
-                self.arrive(run);
-                None
-            }
+        let scrolls = self.part().scrolls_first(self.page.clock.is_replaying());
+        let Some(session) = &mut self.page.session else { return Ok(()) };
+        let movement = match command {
+            LessonCommand::Continue if scrolls && self.part.sight.turn_page() => Movement::None,
+            LessonCommand::Continue => return self.go_on(),
+            LessonCommand::Replay => self
+                .playthrough
+                .way(session)
+                .map_or(Movement::None, |way| Movement::InRun(Some(way))),
             LessonCommand::OpenInLab => {
                 self.page.open_alone();
-                None
+                Movement::None
             }
             LessonCommand::Press(block, index) => {
-                let from = session.multi_raft().now().0;
-                perform(session, button(&part.reading.player, block, index))
+                let way = Way::since(session.position(), Pace::Lesson);
+                perform(session, reading(&self.playthrough).player.button(block, index))
                     .map_err(|error| refusal(&error.message))?;
-                Some(from)
+                Movement::InRun(Some(way))
             }
-            command => part.command(command, session),
+            command => {
+                let movement = command.steer(&mut self.playthrough, session);
+                self.part.command(command, reading(&self.playthrough));
+                movement
+            }
         };
-        if let Some(from) = from {
-            self.page.close_details();
-            self.page.replay_from(Micros(from));
-        }
-        Ok(())
+        self.show(movement)
+    }
+
+    fn go_on(&mut self) -> Result<(), String> {
+        let was_moving = self.page.clock.is_replaying();
+        self.page.apply(UiAction::End)?;
+        let Some(session) = &mut self.page.session else { return Ok(()) };
+        let movement = self.playthrough.next(was_moving, session);
+        self.show(movement)
     }
 
     /// Plays an action of the reader's: the move of the story, an attempt at a goal, or else a what-if.
     fn act(&mut self, line: &str) -> Result<(), String> {
         if self.page.hands_on.invited.first().is_some_and(|action| action.is(line)) {
             self.page.apply(UiAction::End)?;
-            return self.step(true, false);
+            return self.go_on();
         }
 
         let Some(session) = &mut self.page.session else { return Ok(()) };
-        let (before, from) = (session.point(), session.multi_raft().now());
-        let done = parse_line(line)
-            .and_then(|all| all.iter().try_for_each(|statement| session.try_out(statement)));
-
+        let (before, way) = (session.point(), Way::since(session.position(), Pace::Lesson));
+        let done = parse_line(line).and_then(|all| {
+            all.iter().try_for_each(|action| self.playthrough.act(action, session))
+        });
         if session.point() != before {
-            let part = &mut self.part;
-            if !part.reading.is_acting() {
-                part.reading.follow_action();
+            // This page has no clock for the reader, so an attempt at a goal is played out too.
+            if self.playthrough.has_left() {
+                self.playthrough.ask_for_outcome(session)
+            } else {
+                session.play_out()
             }
-            part.turned(true);
-            part.to_focus = browser::is_document_focused().then_some(CONTINUE);
-            self.page.close_details();
-            self.page.replay_from(from);
+            self.part.acted(reading(&self.playthrough));
+            self.show(Movement::InRun(Some(way)))?;
         }
         done.map_err(|error| refusal(&error.message))
     }
 
-    /// The last action of the what-if, with its time.
-    fn tried(&self) -> Option<(Micros, String)> {
-        let (reading, (at, statement)) =
-            (&self.part.reading, self.page.session.as_ref()?.last_move()?);
-        let is_readers = reading.is_in_what_if() && at.0 >= reading.player.stop();
-        is_readers.then(|| (at, statement.to_string()))
-    }
-
-    /// The time from which Replay plays.
-    fn movement(&self) -> Option<Micros> {
-        let (session, reading) = (self.page.session.as_ref()?, &self.part.reading);
-        let origin = reading.origin().filter(|_| !reading.player.has_strayed(session));
-        let from = self.tried().map(|(at, _)| at).or(origin.map(|origin| Micros(origin.position)));
-        from.filter(|from| *from < session.multi_raft().now())
-    }
-
-    /// Takes back the last action of a what-if, or else all of them.
-    fn leave_what_if(&mut self, is_whole: bool) -> Result<(), String> {
-        let stop = self.part.reading.player.stop();
-        let has_earlier = !is_whole && self.tried().is_some_and(|(at, _)| at.0 > stop);
-        let Some(session) = &mut self.page.session else { return Ok(()) };
-        let run = match has_earlier {
-            true => session.undo().map(|()| None).map_err(|error| refusal(&error.message))?,
-            false => self.part.reading.return_to_story(session),
+    fn show(&mut self, movement: Movement<MultiRaftSession>) -> Result<(), String> {
+        let way = match movement {
+            Movement::None => return Ok(()),
+            Movement::Refused(reason) => return Err(refusal(&reason)),
+            Movement::Beyond { is_forward } => {
+                self.part.leave(is_forward, self.playthrough.is_presented);
+                return Ok(());
+            }
+            Movement::ToStop { new_run, is_played } => {
+                new_run.into_iter().for_each(|run| self.page.show(run));
+                self.part.arrived(reading(&self.playthrough));
+                self.page
+                    .session
+                    .as_ref()
+                    .and_then(|session| self.playthrough.way(session))
+                    .filter(|_| is_played)
+            }
+            Movement::InRun(way) => way,
         };
 
-        let end = run.as_ref().unwrap_or(session).multi_raft().now();
-        self.arrive(run);
-        self.page.replay_from(end);
+        // An outcome needs no further download here, so it is played at once.
+        let Some(session) = &mut self.page.session else { return Ok(()) };
+        self.playthrough.play_outcome(session);
+        let from = way.map_or(session.position(), |way| way.from.position);
+        self.page.close_details();
+        self.page.replay_from(Micros(from));
         Ok(())
     }
 
     fn what_if(&self) -> Option<WhatIfWords> {
-        let (session, (at, statement)) = (self.page.session.as_ref()?, self.tried()?);
+        let (session, played) = (self.page.session.as_ref()?, self.playthrough.last_move()?);
         let moment = Moment::new(session, session.multi_raft().now());
-        let told = format!("{}.", Action::of(&moment, &statement).told);
-
-        let is_final = !self.page.clock.is_replaying();
-        let (headline, line) = match is_final {
-            true => {
-                let (headline, why) = moment.outcome(at);
-                (headline, format!("{told} {why}"))
-            }
-            false => (told, String::new()),
-        };
-        Some(WhatIfWords { headline, line, elapsed: String::new(), is_final })
-    }
-
-    /// Goes to the next or the previous passage.
-    fn step(&mut self, is_forward: bool, is_presenting: bool) -> Result<(), String> {
-        let part = &mut self.part;
-        if part.reading.is_in_what_if() {
-            return self.leave_what_if(is_forward);
-        }
-        if is_forward && part.awaits_result(self.page.clock.is_replaying()) {
-            return self.page.apply(UiAction::End);
-        }
-        if is_forward && part.reading.has_open_goal() {
-            return Ok(());
+        let told =
+            format!("{}.", Action::of(&moment, &played.statements.first()?.to_string()).told);
+        if self.page.clock.is_replaying() {
+            return Some(WhatIfWords {
+                headline: told,
+                line: String::new(),
+                elapsed: String::new(),
+                is_final: false,
+            });
         }
 
-        let reading = &mut part.reading;
-        let index = match &self.page.session {
-            _ if is_forward => reading.next(),
-            // The script of a plain picture is short enough to play again for every stop.
-            Some(session) if session.is_plain() => reading.at().checked_sub(1),
-            _ => reading.previous::<MultiRaftSession>(),
-        };
-        let (Some(index), Some(session)) = (index, &mut self.page.session) else {
-            part.leave(is_forward, is_presenting);
-            return Ok(());
-        };
-        let run = reading.go_to(index, session);
-        let origin = reading.origin().filter(|_| is_forward && reading.passage().opens_stop);
-
-        self.arrive(run);
-        match origin {
-            Some(origin) => self.page.replay_from(Micros(origin.position)),
-            None => self.page.apply(UiAction::End)?,
-        }
-        Ok(())
-    }
-
-    /// Shows the passage that the reading has come to, on a new run if there is one.
-    fn arrive(&mut self, run: Option<MultiRaftSession>) {
-        if let Some(run) = run {
-            self.page.show(run);
-        }
-        self.page.close_details();
-        self.part.turned(self.part.reading.passage().opens_stop);
+        let (headline, why) = moment.outcome(Micros(played.start.step));
+        Some(WhatIfWords {
+            headline,
+            line: format!("{told} {why}"),
+            elapsed: String::new(),
+            is_final: true,
+        })
     }
 
     fn run_state(&self) -> Option<RunState<'_>> {
@@ -241,9 +218,12 @@ impl MultiRaftLesson {
             is_running: clock.is_running(),
             invited: invited.map(|action| (&*action.label, icon_of(action))),
             what_if: self.what_if(),
-            has_moves: self.tried().is_some(),
+            has_moves: self.playthrough.undoable() > 0,
             turn: None,
-            has_movement: self.movement().is_some(),
+            has_movement: self
+                .playthrough
+                .way(session)
+                .is_some_and(|way| way.from.position < session.position()),
         })
     }
 
@@ -257,18 +237,18 @@ impl Playable for MultiRaftLesson {
     built_around!(page);
 
     fn class(&self) -> String {
-        let asking = if self.part.is_asking() { " asking" } else { "" };
-        format!("{} fleet pins-picture{asking}", self.part.class())
+        let asking = if self.part().is_asking() { " asking" } else { "" };
+        format!("{} fleet pins-picture{asking}", self.part().class())
     }
 
     fn view(&self) -> Html {
         let Some(run) = self.run_state() else { return self.page.view() };
         html! {
             <>
-                { self.part.narrative(&run, Medium::Page, Html::default()) }
-                { self.part.bar(&run, None, self.part.page.embedding().is_none()) }
+                { self.part().narrative(&run, Medium::Page, Html::default()) }
+                { self.part().bar(&run, None, self.part.page.embedding().is_none()) }
                 <div class="scene">
-                    { self.part.reading.plot().map_or_else(|| self.page.view(), experiment) }
+                    { self.part().plot().map_or_else(|| self.page.view(), experiment) }
                     <div class="warnings" role="status">
                         if let Some(label) = self.rules_off() { <p class="rule-off">{ label }</p> }
                     </div>
@@ -280,8 +260,8 @@ impl Playable for MultiRaftLesson {
     fn figure(&self) -> Html {
         let text = self
             .run_state()
-            .map(|run| self.part.narrative(&run, Medium::SlideWithoutNotes, Html::default()));
-        match self.part.reading.plot() {
+            .map(|run| self.part().narrative(&run, Medium::SlideWithoutNotes, Html::default()));
+        match self.part().plot() {
             Some(plot) => html! { <div class="fleet">{ text }{ experiment(plot) }</div> },
             None => self.page.picture(text.unwrap_or_default()),
         }
@@ -298,10 +278,10 @@ impl Playable for MultiRaftLesson {
 
     fn caption(&self) -> Option<Caption> {
         let caption = self.page.caption()?;
-        let hides_why = self.part.is_asking() || self.page.session.as_ref()?.is_plain();
+        let hides_why = self.part().is_asking() || self.page.session.as_ref()?.is_plain();
         Some(Caption {
             title: self.part.lesson.title.clone(),
-            headline: self.part.stop_title(&self.run_state()?).words,
+            headline: self.part().stop_title(&self.run_state()?).words,
             // The generated words could give away the answer, or name what the plain picture leaves out.
             why: if hides_why { String::new() } else { caption.why },
             ..caption
@@ -309,16 +289,16 @@ impl Playable for MultiRaftLesson {
     }
 
     fn unfinished(&self) -> Option<Query> {
-        Some(self.part.reading.record(self.page.session.as_ref()?))
+        Some(self.playthrough.record(self.page.session.as_ref()?))
     }
 
     fn resume(&mut self, work: &Query) {
-        let run = self.part.reading.resume(work);
-        self.arrive(run);
+        let movement = self.playthrough.resume(work);
+        let _ = self.show(movement);
     }
 
     fn apply(&mut self, action: UiAction) -> Result<(), String> {
-        let reading = &self.part.reading;
+        let reading = reading(&self.playthrough);
         match action {
             _ if self.page.is_loading() => self.page.apply(action),
             _ if let Some(command) = LessonCommand::of(&action) => self.run(command),
@@ -329,41 +309,38 @@ impl Playable for MultiRaftLesson {
             // Play never leaves the part, and no key skips a goal.
             UiAction::TogglePlay if reading.next().is_none() => Ok(()),
             UiAction::StepBy(_) if reading.has_open_goal() => Ok(()),
-            UiAction::StepBy(by) => self.step(by > 0, false),
-            UiAction::TogglePlay => self.step(true, false),
+            UiAction::StepBy(1..) | UiAction::TogglePlay => self.go_on(),
+            UiAction::StepBy(_) => self.run(LessonCommand::Back),
             // Only the story and the reader's actions let time pass, and only the author chooses the view.
             UiAction::Headline(_) | UiAction::NextView => Ok(()),
             _ => self.page.apply(action),
         }
     }
 
+    /// Only a presentation turns slides. Its moves are played at once, like a reader's.
     fn turn(&mut self, is_forward: bool, _: bool) -> Result<(), String> {
-        match self
-            .part
-            .reading
-            .open_goal()
-            .filter(|_| is_forward && !self.page.clock.is_replaying())
-        {
-            Some(block) => self.run(LessonCommand::ShowSolution(block)),
-            None => self.step(is_forward, true),
-        }
+        self.playthrough.is_presented = true;
+        let turned = if is_forward { self.go_on() } else { self.run(LessonCommand::Back) };
+        self.playthrough.is_presented = false;
+        turned
     }
 
     fn key_action(&self, key: &Key) -> Option<UiAction> {
-        self.part.key_action(key).or_else(|| self.page.key_action(key))
+        self.part().key_action(key, false).or_else(|| self.page.key_action(key))
     }
 
     fn refresh(&mut self) {
-        let MultiRaftLesson { part, page } = self;
-        if let Some(session) = page.session.as_mut().filter(|_| !page.clock.is_replaying()) {
-            part.reading.player.update_goals(session);
-            part.reading.player.review_without_trials(session);
-            part.catch_up(session);
+        let is_replaying = self.page.clock.is_replaying();
+        if let Some(session) = self.page.session.as_mut().filter(|_| !is_replaying) {
+            let movement = self.playthrough.follow_lesson(None, false, session);
+            let _ = self.show(movement);
         }
-        part.follow_replay(page.clock.is_replaying());
-        page.story_range = part.reading.shown().range();
+
+        let (page, reading) = (&mut self.page, reading(&self.playthrough));
+        page.session.iter().for_each(|session| self.part.follow(reading, session, is_replaying));
+        page.story_range = reading.shown().range();
         let offer = |session: &MultiRaftSession| {
-            let (invitation, statement) = part.reading.invitation(session)?;
+            let (invitation, statement) = reading.invitation(session)?;
             let moment = Moment::new(session, session.multi_raft().now());
             let moment = Moment { marked: page.story_range, ..moment };
             Some(actions::invited(&moment, &invitation, &statement))

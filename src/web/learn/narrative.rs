@@ -2,7 +2,7 @@
 //!
 //! Every passage keeps its element while the stop lasts, so the live region gives a screen reader only what a click has added.
 
-use super::part::{LessonPart, RunState};
+use super::part::{PartView, RunState};
 use crate::web::action::LessonCommand;
 use crate::web::icons;
 use crate::web::lab::view::named_nodes::with_marks;
@@ -44,10 +44,10 @@ impl Title {
     }
 }
 
-impl LessonPart {
+impl PartView<'_> {
     /// `figure` follows the text, in windows that have no room for it on the stage.
     pub(super) fn narrative(&self, run: &RunState, medium: Medium, figure: Html) -> Html {
-        let reading = &self.reading;
+        let reading = self.reading;
         let first = reading.stop_start();
         let passage = |(index, passage): (usize, &Passage)| {
             let heading = (index == first && medium == Medium::Page).then(|| self.heading(run));
@@ -58,17 +58,18 @@ impl LessonPart {
         let passages =
             passages.filter(|(_, passage)| !matches!(passage.kind, Kind::Item { item: 1.., .. }));
 
-        let text =
-            match reading.is_in_what_if() || (run.what_if.is_some() && !reading.has_open_goal()) {
-                true => self.what_if(run, medium),
-                false => passages.map(passage).collect(),
-            };
+        let text = match self.is_in_what_if || (run.what_if.is_some() && !reading.has_open_goal()) {
+            true => self.what_if(run, medium),
+            false => passages.map(passage).collect(),
+        };
+        let problem =
+            [&self.unsaved, &reading.problem].into_iter().find(|problem| !problem.is_empty());
         html! {
             <section class="narrative" aria-labelledby="part" tabindex={(!self.has_line && medium == Medium::Page).then_some("0")}>
                 <div id="caption" aria-live="polite">{ text }</div>
                 if medium == Medium::Page { { self.resume_link() } }
                 { self.reviewed_lesson() }
-                if !reading.problem.is_empty() { <p class="astray" role="status">{ &reading.problem }</p> }
+                if let Some(problem) = problem { <p class="astray" role="status">{ problem }</p> }
                 { figure }
             </section>
         }
@@ -99,7 +100,7 @@ impl LessonPart {
         let own = |title: Title| Title { html: authored(&self.lesson.lang, title.html), ..title };
 
         let heading = match (self.reading.heading(), self.reading.passage().kind) {
-            _ if self.reading.is_in_what_if() => Heading::Generated,
+            _ if self.is_in_what_if => Heading::Generated,
             _ if run.what_if.is_some() && !self.reading.has_open_goal() => Heading::Generated,
             (_, Kind::Goals) if run.turn.is_some() => Heading::Title,
             // The author's headline would give away the answer that the run is about to show.
@@ -121,13 +122,13 @@ impl LessonPart {
     }
 
     fn heading(&self, run: &RunState) -> Html {
-        let (reading, title) = (&self.reading, self.stop_title(run));
-        let is_generated = reading.is_in_what_if() || reading.heading() == Heading::Generated;
+        let (reading, title) = (self.reading, self.stop_title(run));
+        let is_generated = self.is_in_what_if || reading.heading() == Heading::Generated;
         // Above a line, a question is its own heading.
         let is_spare = self.has_line
             && reading.stop()[0].kind != Kind::Text
             && (reading.heading() == Heading::Title || reading.has_open_goal())
-            && !reading.is_in_what_if();
+            && !self.is_in_what_if;
 
         // The generated headlines of a running cluster change too often to be read aloud.
         let live = (is_generated && run.is_running).then_some("off");

@@ -1,4 +1,4 @@
-//! A part of a lesson on the page, whichever kind of cluster it is played on. The core's `Reading` has the reader's place in it.
+//! A part of a lesson on the page, whichever kind of cluster it is played on. The core's `Playthrough` has the reader's place in it.
 
 use super::order;
 use super::score::{self, Grader};
@@ -7,14 +7,14 @@ use crate::web::action::{LessonCommand, UiAction};
 use crate::web::browser::{self, files, location};
 use crate::web::embed::parent::{Event, post};
 use crate::web::keys::Key;
-use crate::web::lab::state::excursion::what_if::WhatIfWords;
+use crate::web::lab::state::what_if::WhatIfWords;
 use crate::web::player::Remote;
 use crate::web::player::page::{Destination, Page};
 use crate::web::present::visit_presenting;
 use crate::web::storage::progress;
 use quorarium_core::lesson::Lesson;
 use quorarium_core::lesson::passage::Kind;
-use quorarium_core::lesson::player::{LessonPlayer, Pending};
+use quorarium_core::lesson::player::Pending;
 use quorarium_core::lesson::progress::Progress;
 use quorarium_core::lesson::prose::LinkTarget;
 use quorarium_core::lesson::reading::Reading;
@@ -50,7 +50,6 @@ pub struct LessonPart {
     pub(super) at: usize,
     /// The indexes of the parts, in the order that this reader sees them.
     pub(super) order: Vec<usize>,
-    pub(super) reading: Reading,
     /// True if the text is a line above the picture.
     pub(super) has_line: bool,
     /// True if the reader has come back from the next part.
@@ -67,8 +66,44 @@ pub struct LessonPart {
     /// The passage at which the part has opened.
     first_passage: Option<usize>,
     was_replaying: bool,
+    /// How far the reader had come when the page last looked.
+    noticed: Noticed,
+    /// Why the reader's solution could not be saved.
+    pub(super) unsaved: String,
     /// The button that gets the focus after the next render.
     pub(super) to_focus: Option<&'static str>,
+}
+
+#[derive(Clone, Copy)]
+struct Noticed {
+    at: usize,
+    solved: usize,
+    has_setback: bool,
+}
+
+impl Noticed {
+    fn of(reading: &Reading) -> Noticed {
+        Noticed {
+            at: reading.at(),
+            solved: reading.solved(),
+            has_setback: reading.shown().setback().is_some(),
+        }
+    }
+}
+
+/// A part at the reader's place, which is all that its text is drawn from.
+pub struct PartView<'a> {
+    part: &'a LessonPart,
+    pub(super) reading: &'a Reading,
+    pub(super) is_in_what_if: bool,
+}
+
+impl std::ops::Deref for PartView<'_> {
+    type Target = LessonPart;
+
+    fn deref(&self) -> &LessonPart {
+        self.part
+    }
 }
 
 /// The state of the run that the lesson's text depends on.
@@ -98,7 +133,7 @@ impl LessonPart {
     pub(super) fn new(
         remote: &Remote,
         source: LessonSource,
-        reading: Reading,
+        reading: &Reading,
         grade: Grader,
     ) -> LessonPart {
         let (page, act) = (remote.page.clone(), remote.dispatch());
@@ -126,13 +161,14 @@ impl LessonPart {
             progress,
             first_passage: None,
             was_replaying: false,
+            noticed: Noticed::of(reading),
+            unsaved: String::new(),
             opened: None,
             unfolded: None,
             page,
             lesson,
             source,
             at,
-            reading,
             is_going_back,
             act,
             grade,
@@ -146,78 +182,39 @@ impl LessonPart {
         self.is_going_back && (is_review || self.progress.has(&self.lesson.id, self.at))
     }
 
-    /// The classes of the page that choose its layout.
-    pub(super) fn class(&self) -> String {
-        let layout = if self.has_line { "has-line" } else { "has-panel" };
-        let mode = match self.reading.passage().kind {
-            _ if self.reading.is_in_what_if() => " in-what-if",
-            _ if self.reading.is_acting() => " acting",
-            Kind::Summary => " summing-up",
-            _ => "",
-        };
-        format!("app lab led {layout}{mode}")
-    }
-
-    /// True if the text of this stop grows step by step, and is no use without the picture: an argument, or a goal with its hints.
-    pub(super) fn points_at_picture(&self) -> bool {
-        let reading = &self.reading;
-        let has_argument =
-            reading.stop().iter().any(|passage| matches!(passage.kind, Kind::Item { .. }));
-        let has_hint = reading.shown().goals().any(|(_, goal)| !goal.is_reached && goal.hints > 0);
-        (has_argument || has_hint) && !reading.is_in_what_if()
-    }
-
     /// True if this part hides a detail because a later part introduces it.
     pub(super) fn hides(&self, detail: PicturePart) -> bool {
         self.lesson.parts[self.at].hides.contains(&detail)
     }
 
-    /// True if a number or a label in the picture could give away an answer.
-    pub(super) fn is_asking(&self) -> bool {
-        // Captions choose their own pictures, and may show what the next question hides.
-        let has_captions = self.reading.player.own_part().has_captions;
-        let player = if has_captions { self.reading.shown() } else { &self.reading.player };
-        matches!(player.pending(), Pending::Question(_)) && !self.reading.is_in_what_if()
+    pub(super) fn at_place<'a>(
+        &'a self,
+        reading: &'a Reading,
+        is_in_what_if: bool,
+    ) -> PartView<'a> {
+        PartView { part: self, reading, is_in_what_if }
     }
 
-    /// True while the run plays toward an answer, whose feedback waits for the end of that movement.
-    pub(super) fn awaits_feedback(&self, is_replaying: bool) -> bool {
-        is_replaying && matches!(self.reading.passage().kind, Kind::Answer(_))
+    /// Follows Next, Back, or a return to the text.
+    pub(super) fn arrived(&mut self, reading: &Reading) {
+        self.noticed = Noticed::of(reading);
+        self.turned(reading, reading.passage().opens_stop);
     }
 
-    /// True if the main button scrolls to text that the reader has not seen yet, instead of going on.
-    pub(super) fn scrolls_first(&self, is_replaying: bool) -> bool {
-        self.sight.is_unread() && !self.reading.is_in_what_if() && !self.awaits_result(is_replaying)
+    /// Follows a move that has begun or extended a what-if.
+    pub(super) fn acted(&mut self, reading: &Reading) {
+        self.turned(reading, true);
+        self.to_focus = browser::is_document_focused().then_some(CONTINUE);
     }
 
-    /// True while the run plays toward an answer or a goal. A click then only ends the movement, so that its result is not skipped.
-    pub(super) fn awaits_result(&self, is_replaying: bool) -> bool {
-        self.awaits_feedback(is_replaying) || (is_replaying && self.reading.has_open_goal())
-    }
-
-    /// Brings the feedback into view once its movement has ended.
-    pub(super) fn follow_replay(&mut self, is_replaying: bool) {
-        let was_replaying = std::mem::replace(&mut self.was_replaying, is_replaying);
-        if self.awaits_feedback(was_replaying) && !is_replaying {
-            self.sight.renew(Wanted::Passage);
-        }
-    }
-
-    /// Follows a change of the passage. `has_moved` is true if the picture is what the reader should look at first.
-    pub(super) fn turned(&mut self, has_moved: bool) {
-        if *self.first_passage.get_or_insert(self.reading.at()) != self.reading.at() {
+    /// Follows a change of the text. `has_moved` is true if the picture is what the reader should look at first.
+    fn turned(&mut self, reading: &Reading, has_moved: bool) {
+        if *self.first_passage.get_or_insert(reading.at()) != reading.at() {
             self.claim_work();
         }
 
-        (self.opened, self.unfolded) = (None, None);
+        (self.opened, self.unfolded, self.unsaved) = (None, None, String::new());
         self.sight.renew(if has_moved { Wanted::Picture } else { Wanted::Passage });
-    }
-
-    /// Claims the part if the reader has done more than read.
-    pub(super) fn notice_work(&self, session: &dyn Simulation) {
-        if self.reading.has_work(session) {
-            self.claim_work();
-        }
     }
 
     /// From the reader's first move on, this visit's work takes the place of the earlier work.
@@ -233,39 +230,12 @@ impl LessonPart {
         if is_presenting { visit_presenting(&address) } else { location::visit(&address) }
     }
 
-    /// Runs a command that means the same on every kind of cluster. If the run has changed, this returns the position from which
-    /// to replay it: a step, or a time in Multi-Raft.
-    pub(super) fn command(
-        &mut self,
-        command: LessonCommand,
-        session: &mut dyn Simulation,
-    ) -> Option<u64> {
-        let reading = &mut self.reading;
+    /// Lets the text follow a command, after the playthrough has had it.
+    pub(super) fn command(&mut self, command: LessonCommand, reading: &Reading) {
         match command {
-            LessonCommand::Retry => {
-                let done = reading.player.try_again(session);
-                reading.report(done);
-                return Some(reading.player.stop());
-            }
-            LessonCommand::Rewind => {
-                let done = reading.player.rewind(session);
-                reading.report(done);
-                return Some(session.point().at.step);
-            }
-            LessonCommand::ShowSolution(block) => {
-                let done = reading.player.show_solution(block, session);
-                reading.report(done);
-                self.sight.want(Wanted::Picture);
-                return reading.player.goals_from();
-            }
-            LessonCommand::Choose(answer) => {
-                reading.choose(answer);
-                self.sight.mark_as_read();
-            }
-            LessonCommand::Hint(block) => {
-                reading.player.hint(block);
-                self.sight.want(Wanted::Element(".goals .hint"));
-            }
+            LessonCommand::ShowSolution(_) => self.sight.want(Wanted::Picture),
+            LessonCommand::Choose(_) => self.sight.mark_as_read(),
+            LessonCommand::Hint(_) => self.sight.want(Wanted::Element(".goals .hint")),
             LessonCommand::Explain(block, target) => {
                 let wanted = LinkTarget::parse(&target).map(|target| (block, target));
                 self.opened = if self.opened == wanted { None } else { wanted };
@@ -275,24 +245,23 @@ impl LessonPart {
                 self.unfolded = Some(block).filter(|block| self.unfolded != Some(*block));
                 self.sight.want(Wanted::Element(".unfolded"));
             }
-            LessonCommand::SaveSolution => self.save_solution(),
+            LessonCommand::SaveSolution => self.unsaved = self.save_solution(reading),
             LessonCommand::NextPart => self.leave(true, false),
             _ => {}
         }
-        None
     }
 
     /// Grades the solution before saving it, so that a student finds out now if it will not count, rather than from the
-    /// lecturer's results.
-    fn save_solution(&mut self) {
-        let text = self.reading.solution().unwrap_or_default().to_string();
-        self.reading.problem = match Solution::read(&text)
+    /// lecturer's results. Returns what is wrong with it, if anything.
+    fn save_solution(&self, reading: &Reading) -> String {
+        let text = reading.solution().unwrap_or_default().to_string();
+        match Solution::read(&text)
             .and_then(|solution| (self.grade)(&solution, self.lesson.clone()))
         {
             Ok(reached) if reached.contains(&true) => {
                 files::save(&format!("{}-{}.scenario", self.lesson.id, self.at + 1), &text);
                 match reached.iter().filter(|is_reached| **is_reached).count() {
-                    counted if counted >= self.reading.solved() => return,
+                    counted if counted >= reading.solved() => String::new(),
                     counted => tr!("The saved file covers only {counted} of {all} goals, because you reached the others on a different branch. Reach all the goals on one branch, and then save again", counted, all = reached.len()),
                 }
             }
@@ -300,55 +269,50 @@ impl LessonPart {
                 tr!("This run does not count as a solution, because it diverged from the lesson before the exercise began").to_string()
             }
             Err(error) => tr!("This run does not count as a solution: {why}", why = error.message),
-        };
+        }
     }
 
-    pub(crate) fn key_action(&self, key: &Key) -> Option<UiAction> {
-        let is_free = !key.shift && key.on.is_none() && !key.on_slider;
-        let command = match key.name {
-            "1" | "2" | "3" | "4" if self.open_question().is_some() => {
-                LessonCommand::Choose(key.name.parse::<usize>().ok()? - 1)
-            }
-            "n" | "N" => LessonCommand::NextPart,
-            "h" | "H" => LessonCommand::Hint(self.reading.open_goal()?),
-            "r" | "R" => LessonCommand::Restart,
-            "ArrowRight" if is_free && self.sight.is_unread() && !self.reading.is_acting() => {
-                LessonCommand::Continue
-            }
-            "PageDown" => LessonCommand::Continue,
-            "PageUp" => LessonCommand::Back,
-            _ => return None,
-        };
-        Some(command.into())
-    }
+    /// Follows the run after every change, and records the part once it is complete.
+    pub(super) fn follow(
+        &mut self,
+        reading: &Reading,
+        session: &dyn Simulation,
+        is_replaying: bool,
+    ) {
+        // The reader may leave before their move has played to its end.
+        if reading.has_work(session) {
+            self.claim_work();
+        }
 
-    /// Updates the text to match the player, and records the part if it is complete.
-    pub(super) fn catch_up(&mut self, session: &dyn Simulation) {
-        let reading = &mut self.reading;
-        let (at, solved) = (reading.at(), reading.solved());
-        let had_setback = reading.shown().setback().is_some();
-        reading.catch_up(session);
-        self.notice_work(session);
+        let was_replaying = std::mem::replace(&mut self.was_replaying, is_replaying);
+        if is_replaying {
+            return;
+        }
 
-        let reading = &self.reading;
-        if let Some(text) = reading.solution().filter(|_| reading.solved() != solved) {
+        let (before, now) =
+            (std::mem::replace(&mut self.noticed, Noticed::of(reading)), self.noticed);
+        if let Some(text) = reading.solution().filter(|_| now.solved != before.solved) {
             score::hand_in(text, self.grade);
         }
-        if reading.shown().setback().is_some() && !had_setback {
+        if now.has_setback && !before.has_setback {
             self.sight.want(Wanted::Element(".goals .astray"));
         }
-        if reading.at() != at {
-            self.turned(false);
+        if now.solved != before.solved && now.at != before.at {
+            self.turned(reading, false);
             self.to_focus = browser::is_document_focused().then_some(CONTINUE);
+        }
+        // The feedback comes into view once its movement has ended.
+        if was_replaying && matches!(reading.passage().kind, Kind::Answer(_)) {
+            self.sight.renew(Wanted::Passage);
         }
 
         let is_own = self.lesson.recalled_in(self.at).is_none();
         // The last challenge is solved at its ending, although the summary is still to come.
-        let is_done = if self.reading.player.is_in_ladder() {
-            let has_ended = self.reading.is_done() || self.reading.follows_goal();
-            has_ended && !self.reading.player.was_shown()
+        let is_done = if reading.player.is_in_ladder() {
+            let has_ended = reading.is_done() || reading.follows_goal();
+            has_ended && !reading.player.was_shown()
         } else {
-            self.reading.is_done()
+            reading.is_done()
         };
         if is_own && is_done && self.progress.add(&self.lesson.id, self.at) {
             progress::save_progress(&self.source, &self.progress);
@@ -368,9 +332,77 @@ impl LessonPart {
     }
 }
 
-/// The statements of one of a goal's buttons.
-pub(super) fn button(player: &LessonPlayer, block: usize, button: usize) -> &str {
-    let goal = player.goals().find(|(at, _)| *at == block);
-    goal.and_then(|(_, goal)| goal.task.buttons.get(button))
-        .map_or("", |(_, statements)| statements)
+impl PartView<'_> {
+    /// True if the reader controls the cluster.
+    pub(super) fn is_acting(&self) -> bool {
+        self.is_in_what_if || self.reading.has_open_goal()
+    }
+
+    /// The text of the experiment whose plot is on the stage. A what-if needs the cluster.
+    pub(super) fn plot(&self) -> Option<&str> {
+        self.reading.plot().filter(|_| !self.is_in_what_if)
+    }
+
+    /// The classes of the page that choose its layout.
+    pub(super) fn class(&self) -> String {
+        let layout = if self.has_line { "has-line" } else { "has-panel" };
+        let mode = match self.reading.passage().kind {
+            _ if self.is_in_what_if => " in-what-if",
+            _ if self.is_acting() => " acting",
+            Kind::Summary => " summing-up",
+            _ => "",
+        };
+        format!("app lab led {layout}{mode}")
+    }
+
+    /// True if the text of this stop grows step by step, and is no use without the picture: an argument, or a goal with its hints.
+    pub(super) fn points_at_picture(&self) -> bool {
+        let reading = self.reading;
+        let has_argument =
+            reading.stop().iter().any(|passage| matches!(passage.kind, Kind::Item { .. }));
+        let has_hint = reading.shown().goals().any(|(_, goal)| !goal.is_reached && goal.hints > 0);
+        (has_argument || has_hint) && !self.is_in_what_if
+    }
+
+    /// True if a number or a label in the picture could give away an answer.
+    pub(super) fn is_asking(&self) -> bool {
+        // Captions choose their own pictures, and may show what the next question hides.
+        let has_captions = self.reading.player.own_part().has_captions;
+        let player = if has_captions { self.reading.shown() } else { &self.reading.player };
+        matches!(player.pending(), Pending::Question(_)) && !self.is_in_what_if
+    }
+
+    /// True while the run plays toward an answer, whose feedback waits for the end of that movement.
+    pub(super) fn awaits_feedback(&self, is_replaying: bool) -> bool {
+        is_replaying && matches!(self.reading.passage().kind, Kind::Answer(_))
+    }
+
+    /// True if the main button scrolls to text that the reader has not seen yet, instead of going on.
+    pub(super) fn scrolls_first(&self, is_replaying: bool) -> bool {
+        self.sight.is_unread() && !self.is_in_what_if && !self.awaits_result(is_replaying)
+    }
+
+    /// True while the run plays toward an answer or a goal. A click then only ends the movement, so that its result is not skipped.
+    pub(super) fn awaits_result(&self, is_replaying: bool) -> bool {
+        self.awaits_feedback(is_replaying) || (is_replaying && self.reading.has_open_goal())
+    }
+
+    /// The arrows do what the page keys do, unless they step a clock that the reader has.
+    pub(crate) fn key_action(&self, key: &Key, has_clock: bool) -> Option<UiAction> {
+        let is_free = !key.shift && key.on.is_none() && !key.on_slider && !has_clock;
+        let command = match key.name {
+            "1" | "2" | "3" | "4" if self.open_question().is_some() => {
+                LessonCommand::Choose(key.name.parse::<usize>().ok()? - 1)
+            }
+            "n" | "N" => LessonCommand::NextPart,
+            "h" | "H" => LessonCommand::Hint(self.reading.open_goal()?),
+            "r" | "R" => LessonCommand::Restart,
+            "ArrowRight" if is_free => LessonCommand::Continue,
+            "ArrowLeft" if is_free => LessonCommand::Back,
+            "PageDown" => LessonCommand::Continue,
+            "PageUp" => LessonCommand::Back,
+            _ => return None,
+        };
+        Some(command.into())
+    }
 }

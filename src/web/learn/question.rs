@@ -1,6 +1,6 @@
 //! Draws a question with its choices, and then the feedback on the reader's choice.
 
-use super::part::LessonPart;
+use super::part::PartView;
 use crate::web::action::LessonCommand;
 use crate::web::icons;
 use crate::web::widgets::icon::icon;
@@ -10,7 +10,7 @@ use quorarium_core::lesson::player::{Outcome, Question, ShownBlock};
 use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
-impl LessonPart {
+impl PartView<'_> {
     /// The question in a block that the reader has come to.
     pub(super) fn question_in(&self, block: usize) -> Option<&Question> {
         match self.reading.shown().seen().get(block)? {

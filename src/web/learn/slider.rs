@@ -1,11 +1,11 @@
 //! Draws a part's slider, and the result of the value that it is set to.
 
-use super::part::LessonPart;
+use super::part::PartView;
 use crate::web::action::LessonCommand;
 use quorarium_engine::translation::tr;
 use yew::prelude::*;
 
-impl LessonPart {
+impl PartView<'_> {
     /// Position 0 stands for the run before any value, and the values follow it. A slider that rests at a value begins at 1.
     pub(super) fn slider(&self) -> Html {
         let Some((at, slider)) = self.reading.shown().slider() else { return Html::default() };

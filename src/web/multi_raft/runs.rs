@@ -331,7 +331,7 @@ impl MultiRaftPage {
                         query.address(path)
                     };
                     let mut state = LabState::new(lab);
-                    state.sharing.from = Some(from.map_or("#/multi-raft".to_string(), reopen));
+                    state.come_from(from.map_or("#/multi-raft".to_string(), reopen));
                     let link = Link { from: state.sharing.from.clone(), ..Link::default() };
                     handle.page.hand_over(Destination::Lab, state);
                     go(&link.query().address("#/lab/raft"));

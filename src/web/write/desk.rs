@@ -283,7 +283,7 @@ impl Desk {
 
     /// Opens a JavaScript file as the learner's code, or a scenario from the Share dialog next to it.
     pub(crate) fn take_file(&mut self, state: &mut LabState, name: &str, text: &str) {
-        state.view_options.sheet = None;
+        state.uncover();
         if !name.ends_with(".scenario") {
             self.replace(
                 without_solution_line(&normalize(text)).into(),

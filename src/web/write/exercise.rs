@@ -172,7 +172,9 @@ impl Playable for ExercisePage {
     fn refresh(&mut self) {
         let (desk, lab) = (&mut self.desk, &mut self.lab);
         desk.runs.follow(&lab.state);
-        lab.state.view_options.is_presenting &= desk.runs.opened.is_some();
+        if desk.runs.opened.is_none() {
+            lab.state.end_presentation();
+        }
         if lab.state.view_options.is_presenting {
             lab.on_slide = desk.excerpt();
         }

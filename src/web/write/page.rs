@@ -6,6 +6,7 @@ use super::draft::{last_opened, remember_opened};
 use super::embedding::STILLS;
 use super::exercise::ExercisePage;
 use super::job::{Tests, load_runtime};
+use crate::web::action::UiAction;
 use crate::web::browser::lazy::lazy;
 use crate::web::browser::{self, deployment, files, location, worker};
 use crate::web::embed::mailbox;
@@ -159,9 +160,9 @@ fn open(
     }
     desk.screen.is_task_expanded = desk.has_long_task() && desk.runs.linked.is_none();
     desk.open_unasked(&mut state);
-    problems.push(std::mem::take(&mut state.sharing.notice));
-    state.sharing.notice = problems.join(" ").trim().to_string();
-    state.view_options.view = link.view.unwrap_or(state.view_options.view);
+    problems.push(state.sharing.notice.clone());
+    state.notify(problems.join(" ").trim().to_string());
+    link.view.into_iter().for_each(|view| state.apply(UiAction::View(view)));
     link.is_dark.into_iter().for_each(|is_dark| browser::set_theme(Some(is_dark)));
     Ok((desk, state))
 }

@@ -207,9 +207,7 @@ impl Desk {
         };
         self.runs.has_failed = !matches!(played.ending, Ending::Passed);
         self.runs.reveal_again();
-        state.replace(played.session);
-        (state.playback.narration, state.view_options.panel) = (state.run.sentence(), None);
-        state.refusal.clear();
+        state.open_run(played.session);
         Some(played.ending)
     }
 
@@ -223,7 +221,7 @@ impl Desk {
         let linked = (!schedule.is_empty()).then(|| self.open(state, code, &schedule)).flatten();
         let notice = state.sharing.notice.clone();
         let Some(ending) = linked.or_else(|| self.open(state, code, own)) else { return };
-        state.sharing.notice = notice;
+        state.notify(notice);
         let source = code.source().unwrap_or_default();
         self.runs.first_failure = ending.failed().map(|failed| (source.into(), failed));
         step.into_iter().for_each(|step| state.apply(UiAction::Seek(step)));

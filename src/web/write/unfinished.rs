@@ -66,8 +66,7 @@ impl Desk {
 
         trust::grant_scenario(&text);
         if let Ok(opened) = open_scenario(&text) {
-            state.replace(opened.session);
-            state.playback.narration = state.run.sentence();
+            state.open_run(opened.session);
         }
     }
 }

@@ -141,7 +141,7 @@ const TWO_VIEWS: &str = "+++\nformat = 1\nid = \"views\"\ntitle = \"Views\"\nmin
 fn a_message_that_the_text_names_is_the_subject_until_the_run_moves_on() {
     let (mut player, mut session) = enter(TWO_VIEWS);
     let subject = |player: &LessonPlayer, session: &Session| {
-        player.picture_spec(&session).show(session.scene()).message
+        player.picture_spec(session).show(session.scene()).message
     };
     assert_eq!(subject(&player, &session), Some(session.scene().messages[1].number));
 

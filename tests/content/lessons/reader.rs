@@ -2,9 +2,10 @@
 
 use quorarium_core::lesson::passage::Kind;
 use quorarium_core::lesson::player::{LessonPlayer, Question, ShownBlock};
-use quorarium_core::lesson::reading::{Reading, Run};
+use quorarium_core::lesson::reading::Reading;
 use quorarium_core::lesson::{Lesson, Predict};
 use quorarium_core::link::Query;
+use quorarium_core::playthrough::Run;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -29,12 +30,13 @@ pub fn choices(player: &LessonPlayer) -> BTreeMap<String, String> {
 pub struct Reader<R> {
     pub reading: Reading,
     pub run: R,
+    pub is_in_what_if: bool,
 }
 
 impl<R: Run> Reader<R> {
     pub fn open(lesson: &Rc<Lesson>, part: usize) -> Reader<R> {
         let (player, run) = LessonPlayer::enter_on(lesson.clone(), part).unwrap();
-        let mut reader = Reader { reading: Reading::new(player), run };
+        let mut reader = Reader { reading: Reading::new(player), run, is_in_what_if: false };
         reader.go_to(0);
         reader
     }
@@ -72,13 +74,14 @@ impl<R: Run> Reader<R> {
     }
 
     pub fn reopened_in(&self, lesson: &Rc<Lesson>) -> Reader<R> {
-        let record = self.reading.record(&self.run).to_string();
+        let record = self.reading.record(&self.run, self.is_in_what_if).to_string();
         Reader::resumed(lesson, self.reading.player.part(), &record)
     }
 
     pub fn resumed(lesson: &Rc<Lesson>, part: usize, record: &str) -> Reader<R> {
         let mut reader = Reader::open(lesson, part);
-        reader.run = reader.reading.resume(&Query::parse(record)).expect("a place");
+        (reader.run, reader.is_in_what_if) =
+            reader.reading.resume(&Query::parse(record)).expect("a place");
         reader
     }
 }

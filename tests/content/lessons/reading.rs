@@ -7,11 +7,12 @@ use quorarium_core::lesson::passage::{Kind, Passage};
 use quorarium_core::lesson::player::{LessonPlayer, ShownBlock, perform};
 use quorarium_core::lesson::progress::last_part::LastPart;
 use quorarium_core::lesson::prose::Prose;
-use quorarium_core::lesson::reading::{Heading, Reading, Run};
+use quorarium_core::lesson::reading::{Heading, Reading};
 use quorarium_core::lesson::{Block, Lesson, overview};
 use quorarium_core::link::Query;
 use quorarium_core::picture::layouts::assembly::Assembled;
 use quorarium_core::picture::parts::target::Target;
+use quorarium_core::playthrough::Run;
 use quorarium_core::session::Session;
 use quorarium_core::session::pacing::watching;
 use quorarium_core::session::running::multi_raft::MultiRaftSession;
@@ -75,8 +76,8 @@ fn read_through<R: Run>(lesson: &Rc<Lesson>, part: usize) {
             reader.reading.passage().opens_stop || after.1 == before.1,
             "{place} moves within a stop"
         );
-        if R::CAN_GO_BACK && !is_at_goal {
-            reader.go_to(reader.reading.previous::<R>().unwrap());
+        if R::REPLAYS_QUICKLY && !is_at_goal {
+            reader.go_to(reader.reading.at() - 1);
             assert!(reader.screen() == before, "Back in {place}, at passage {}", after.0);
             reader.go_on();
             assert!(reader.screen() == after, "Continue in {place}, to passage {}", after.0);
@@ -152,7 +153,7 @@ fn a_label_replaces_a_role_from_its_step_to_the_end_of_the_argument() {
     let mut is_drawn = Vec::new();
     for _ in 0..4 {
         reader.go_on();
-        let Reader { reading, run } = &reader;
+        let Reader { reading, run, .. } = &reader;
         let mut picture = reading.shown().picture_spec(run);
         picture.labels = reading.labels(run);
 
@@ -241,7 +242,7 @@ fn looking_back_keeps_the_answer_and_the_attempt_even_across_a_reload() {
 fn an_answer_ahead_of_the_run_is_recorded_and_an_untouched_part_is_not() {
     let lesson = built_in_named("raft-overview");
     let mut reader = Reader::<Session>::open(&lesson, 2);
-    assert_eq!(reader.reading.record(&reader.run), Query::default());
+    assert_eq!(reader.reading.record(&reader.run, reader.is_in_what_if), Query::default());
     reader.go_until(|kind| matches!(kind, Kind::Question(_)));
     reader.reading.choose(2);
     let (question, chosen) = (reader.reading.at(), reader.screen());
@@ -259,12 +260,12 @@ fn a_reader_in_a_what_if_returns_to_the_state_of_the_text() {
     reader.go_on();
     let before = reader.screen();
     perform(&mut reader.run, "crash B").unwrap();
-    reader.reading.follow_action();
+    reader.is_in_what_if = true;
 
     let mut reopened = reader.reopened_in(&lesson);
-    assert!(reopened.reading.is_in_what_if() && reopened.screen() == reader.screen());
+    assert!(reopened.is_in_what_if && reopened.screen() == reader.screen());
     reopened.run = reopened.reading.return_to_story(&mut reopened.run).unwrap();
-    assert!(!reopened.reading.is_in_what_if() && reopened.screen() == before);
+    assert!(reopened.screen() == before);
 }
 
 #[test]
@@ -284,12 +285,12 @@ fn a_run_made_in_a_released_overview_opens_as_a_what_if_although_the_script_is_n
                 continue;
             }
             perform(&mut reader.run, "run 20ms\nset loss 10%").unwrap();
-            reader.reading.follow_action();
+            reader.is_in_what_if = true;
 
             // The second reload reads what the first one has written.
             let place = format!("{}/{part} at {index}", old.id);
             let mut reopened = reader.reopened_in(&new).reopened_in(&new);
-            assert!(reopened.reading.is_in_what_if(), "{place}");
+            assert!(reopened.is_in_what_if, "{place}");
             assert_eq!(reopened.run.fingerprint(), reader.run.fingerprint(), "{place}");
 
             let story = reopened.reading.return_to_story(&mut reopened.run);
@@ -335,7 +336,7 @@ fn the_number_in_a_released_record_counts_only_while_the_script_is_the_same() {
     let old = lesson(ARGUMENT);
     let mut reader = Reader::<Session>::open(&old, 0);
     reader.go_until(|kind| matches!(kind, Kind::Answer(_)));
-    let mut record = reader.reading.record(&reader.run);
+    let mut record = reader.reading.record(&reader.run, reader.is_in_what_if);
     record.take(&|parameter| ["passage", "index"].contains(&parameter.name()));
     let record = format!("{record}&caption=2");
 

@@ -11,10 +11,10 @@ use quorarium_core::lesson::passage::Kind;
 use quorarium_core::lesson::player::{perform, statements};
 use quorarium_core::lesson::progress::last_part::LastPart;
 use quorarium_core::lesson::prose::plain;
-use quorarium_core::lesson::reading::Run;
 use quorarium_core::lesson::solution::Solution;
 use quorarium_core::lesson::{Block, Lesson, Predict};
 use quorarium_core::link::Query;
+use quorarium_core::playthrough::Run;
 use quorarium_core::session::Session;
 use quorarium_core::session::running::multi_raft::MultiRaftSession;
 use std::collections::{BTreeMap, BTreeSet};
@@ -38,7 +38,7 @@ fn by_id(course: &Collection) -> Lessons {
 fn work_through<R: Run>(lesson: &Rc<Lesson>, part: usize, work: &mut Work) {
     let place = format!("{}/{}", lesson.id, part + 1);
     let mut save = |reader: &Reader<R>, moment: &str| {
-        let record = reader.reading.record(&reader.run).to_string();
+        let record = reader.reading.record(&reader.run, reader.is_in_what_if).to_string();
         if !record.is_empty() {
             let saved = LastPart { lesson: lesson.id.clone(), part, path: None, work: record };
             let path = format!("{place}/{:02}-{moment}.txt", reader.reading.at());
@@ -141,7 +141,7 @@ impl Opened {
     }
 
     fn on<R: Run>(lesson: &Rc<Lesson>, saved: &LastPart) -> Opened {
-        let Reader { reading, run } = Reader::<R>::resumed(lesson, saved.part, &saved.work);
+        let Reader { reading, run, .. } = Reader::<R>::resumed(lesson, saved.part, &saved.work);
         let question = |block: usize| match &lesson.parts[saved.part].blocks[block] {
             Block::Predict(question) => question,
             other => panic!("{other:?} is not a question"),

@@ -7,6 +7,7 @@ use quorarium_core::lesson::passage::Kind;
 use quorarium_core::lesson::player::LessonPlayer;
 use quorarium_core::lesson::reading::Reading;
 use quorarium_core::lesson::solution::Solution;
+use quorarium_core::playthrough::{Movement, Playthrough};
 use quorarium_core::scenario::parse::parse_statement;
 use quorarium_core::session::Session;
 use std::rc::Rc;
@@ -49,6 +50,15 @@ fn a_goal_is_judged_after_the_whole_turn() {
     assert!(!is_won(&player), "B was a candidate only in the middle of the turn");
 }
 
+/// Clicks Undo at the player's goal.
+fn undo(player: &mut LessonPlayer, run: &mut Session) {
+    let mut reading = Reading::new(player.clone());
+    reading.begin_goal();
+    let mut playthrough = Playthrough::of_lesson(reading);
+    assert!(matches!(playthrough.undo(run), Movement::InRun(None)));
+    *player = playthrough.reading().unwrap().player.clone();
+}
+
 #[test]
 fn undo_takes_back_one_move_with_its_turn() {
     let (mut player, mut run) = enter(LESSON);
@@ -60,10 +70,9 @@ fn undo_takes_back_one_move_with_its_turn() {
     assert!(player.make_move(&parse_statement("crash A").unwrap(), &mut run).is_err());
 
     for state in states.into_iter().rev() {
-        player.undo(&mut run).unwrap();
+        undo(&mut player, &mut run);
         assert_eq!(run.fingerprint(), state);
     }
-    assert!(!player.has_moves());
 }
 
 #[test]
@@ -71,7 +80,7 @@ fn write_offers_the_next_command_that_this_branch_lacks() {
     let (mut player, mut run) = enter(LESSON);
     play(&mut player, &mut run, &["request x=1"]);
     assert_eq!(player.next_request(&run).as_deref(), Some("y=2"));
-    player.undo(&mut run).unwrap();
+    undo(&mut player, &mut run);
     assert_eq!(player.next_request(&run).as_deref(), Some("x=1"));
 }
 
@@ -81,7 +90,7 @@ fn the_explanation_is_offered_after_eight_moves_even_if_they_were_undone() {
     for _ in 0..8 {
         assert!(!player.offers_explanation());
         play(&mut player, &mut run, &["crash B"]);
-        player.undo(&mut run).unwrap();
+        undo(&mut player, &mut run);
     }
     assert!(player.offers_explanation());
 }
@@ -141,14 +150,14 @@ fn saved_work_keeps_the_moves_and_a_win_that_was_not_shown_yet() {
     play(&mut reading.player, &mut run, &["restart A"]);
 
     let mut later = Reading::new(enter(LESSON).0);
-    let mut run: Session = later.resume(&reading.record(&run)).unwrap();
-    later.player.undo(&mut run).unwrap();
+    let (mut run, _) = later.resume::<Session>(&reading.record(&run, false)).unwrap();
+    undo(&mut later.player, &mut run);
     assert_eq!(run.fingerprint(), before);
 
     play(&mut later.player, &mut run, &["restart C"]);
     later.player.make_move(&parse_statement("timeout C").unwrap(), &mut run).unwrap();
     let mut last = Reading::new(enter(LESSON).0);
-    last.resume::<Session>(&later.record(&run)).unwrap();
+    last.resume::<Session>(&later.record(&run, false)).unwrap();
     assert!(is_won(&last.player));
 }
 

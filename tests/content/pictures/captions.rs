@@ -168,7 +168,7 @@ fn every_lecture_and_lesson_shows_the_slots_that_its_captions_name() {
     }
 
     for (_, source) in &COURSE.lessons {
-        visit_lesson(&source.lesson, |Reader { reading, run }| {
+        visit_lesson(&source.lesson, |Reader { reading, run, .. }| {
             let shown = reading.shown();
             let texts =
                 shown.seen()[reading.passage().blocks()].iter().flat_map(|block| match block {
@@ -272,7 +272,7 @@ fn the_names_of_a_lesson_leave_the_article_alone_and_rename_values() {
     let text = "+++\nformat = 1\nid = \"cities\"\ntitle = \"Cities\"\nminutes = 1\n+++\nNamed servers.\n\n## A write\n\
         ```scenario\ncluster raft 3\ntimeout A\nsettle\nrequest seat=ann\nsettle\n```\n\
         ```overview\nnames = { A = \"Paris\", D = \"Metz\", c1 = \"Ben\", ann = \"Ann\" }\nknown = [\"roles\", \"logs\"]\n```\n```headline\nDone.\n```\n";
-    let Reader { reading, mut run } =
+    let Reader { reading, mut run, .. } =
         Reader::<Session>::open(&Rc::new(read(text).unwrap().lesson), 0);
     perform(&mut run, "add D").unwrap();
 
@@ -304,7 +304,7 @@ fn no_lesson_shows_the_own_name_of_a_client_that_it_has_renamed() {
             continue;
         }
 
-        visit_lesson(&source.lesson, |Reader { reading, run }| {
+        visit_lesson(&source.lesson, |Reader { reading, run, .. }| {
             let picture = reading.shown().picture_spec(run);
             if !picture.is_plain {
                 return;

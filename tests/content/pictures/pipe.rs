@@ -124,7 +124,7 @@ fn a_slider_with_two_resting_values_is_an_error_that_names_the_second() {
 }
 
 /// Checks the picture, the headline and the reading against the meter, and returns the latency.
-fn agreed_latency(Reader { reading, run }: &Reader<Session>) -> String {
+fn agreed_latency(Reader { reading, run, .. }: &Reader<Session>) -> String {
     let (player, meter) = (&reading.player, run.world().meter());
     let (latency, throughput) =
         (meter.latency().unwrap().in_millis(), grouped(meter.throughput().unwrap()));

@@ -9,8 +9,10 @@ use quorarium_core::lesson::player::perform;
 use quorarium_core::picture::charts::multi_raft::{Moment, actions, few};
 use quorarium_core::picture::parts::target::Target;
 use quorarium_core::picture::{Frame, Shape};
+use quorarium_core::playthrough::Run;
 use quorarium_core::scenario::parse::parse_statement;
 use quorarium_core::session::running::multi_raft::MultiRaftSession;
+use quorarium_core::session::running::simulation::Simulation;
 use quorarium_engine::multi_raft::descriptor::RangeId;
 use quorarium_engine::protocol::time::Micros;
 use std::rc::Rc;
@@ -209,10 +211,12 @@ fn every_offered_action_changes_the_picture_and_can_be_undone() {
 
         for action in offered {
             let case = format!("{faults}; {}", action.statement);
-            session.try_out(&parse_statement(&action.statement).expect(&case)).expect(&case);
+            let start = session.point();
+            session.act(&parse_statement(&action.statement).expect(&case)).expect(&case);
+            session.play_out();
             assert!(draw(&present(&session)) != before, "{case}");
 
-            session.undo().unwrap();
+            session.return_to(&start).unwrap();
             assert_eq!(session.fingerprint(), state, "{case}");
         }
     }
@@ -240,7 +244,8 @@ fn a_what_if_says_what_became_of_the_ranges() {
     ] {
         let mut session = spread_and(faults);
         let acted = session.multi_raft().now();
-        session.try_out(&parse_statement(action).unwrap()).unwrap();
+        session.act(&parse_statement(action).unwrap()).unwrap();
+        session.play_out();
 
         let (said, _) = present(&session).outcome(acted);
         assert!(said.starts_with(headline), "{faults}; {action}: {said}");
@@ -265,9 +270,9 @@ fn a_picture_that_multi_raft_cannot_have_is_an_error_that_names_its_line() {
 #[test]
 fn an_action_can_be_undone_before_any_time_has_passed() {
     let mut session = spread_and("crash s3; run 6s");
-    let state = session.fingerprint();
+    let (state, start) = (session.fingerprint(), session.point());
 
     perform(&mut session, "restart s3").unwrap();
-    session.undo().unwrap();
+    session.return_to(&start).unwrap();
     assert_eq!(session.fingerprint(), state);
 }

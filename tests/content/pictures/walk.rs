@@ -96,8 +96,7 @@ fn walk_run(name: &str, run: Run, most: usize, fonts: &Fonts, checks: &[Check]) 
     for &(stretch, step) in steps.iter().skip(first).step_by(stride) {
         let mut scene_at = |step| {
             session.seek(step);
-            let scene = stretch.emphasis.show(session.scene());
-            scene
+            stretch.emphasis.show(session.scene())
         };
         let (before, scene) = (step.checked_sub(1).map(&mut scene_at), scene_at(step));
         for &frame in frames {

@@ -10,11 +10,13 @@ use super::runs::visit;
 use crate::support::files::files_below;
 use crate::support::generated;
 use quorarium::web::lab::state::{LabState, fresh_text};
-use quorarium_core::explain::stall::{Span, WhatIf, Wording};
+use quorarium_core::explain::stall::{Span, WhatIf};
 use quorarium_core::lesson::course::is_core;
-use quorarium_core::lesson::player::{LessonPlayer, perform};
+use quorarium_core::lesson::player::LessonPlayer;
 use quorarium_core::lesson::reading::Reading;
 use quorarium_core::lesson::{Lesson, compile};
+use quorarium_core::playthrough::{Movement, Playthrough, Way};
+use quorarium_core::scenario::parse::parse_line;
 use quorarium_core::scenario::presets::LECTURES;
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::open::open_scenario;
@@ -31,8 +33,8 @@ const FRAME_MS: u32 = 50;
 struct Stop {
     name: String,
     session: Session,
-    /// The lesson's player there, which knows the next write and the words that have been taught.
-    player: Option<LessonPlayer>,
+    /// The reader's place, if the stop is a lesson's.
+    reading: Option<Reading>,
 }
 
 /// A what-if that has been played.
@@ -41,6 +43,7 @@ struct Played {
     before: World,
     span: Span,
     told: WhatIf,
+    way: Way,
     /// The lesson's display names, each with the name that it stands for.
     names: Vec<(String, String)>,
 }
@@ -49,7 +52,7 @@ impl Stop {
     fn of_scenario(text: &str) -> Stop {
         let opened = open_scenario(&text.replace("; ", "\n")).unwrap();
         assert_eq!(opened.problems, [], "{text}");
-        Stop { name: text.to_string(), session: opened.session, player: None }
+        Stop { name: text.to_string(), session: opened.session, reading: None }
     }
 
     /// The stop of a lesson's part at which a headline with these words first appears, or else its first stop.
@@ -63,7 +66,11 @@ impl Stop {
             let has_words =
                 |block| shown.headline_of(block).is_some_and(|words| words.contains(headline));
             if headline.is_empty() || reading.passage().blocks().any(has_words) {
-                return Stop { name: format!("{id}/{part}"), session, player: Some(shown.clone()) };
+                return Stop {
+                    name: format!("{id}/{part}"),
+                    session,
+                    reading: Some(reading.clone()),
+                };
             }
         }
         panic!("{id}/{part} has no headline with {headline:?}");
@@ -72,35 +79,26 @@ impl Stop {
     /// Performs the statements of a line, and plays to their outcome. Returns `None` if one of them is impossible here.
     fn what_if(&self, line: &str) -> Option<Played> {
         let mut session = self.session.copy();
-        let (before, from) = (session.world().clone(), session.position());
-        line.split("; ").try_for_each(|statement| perform(&mut session, statement)).ok()?;
-        session.unstaging().iter().for_each(|line| perform(&mut session, line).unwrap());
-
-        let player = self.player.as_ref();
-        let asked = player.and_then(|player| match session.proposers().is_empty() {
-            true => player.next_write(&session),
-            false => player.next_value(&session),
-        });
-        let is_overview =
-            |player: &LessonPlayer| player.lesson().settings.wording == Wording::Everyday;
-        let wording = match player {
-            Some(player) if is_overview(player) => Wording::Everyday,
-            Some(player) if player.shows_latency() => Wording::Timed,
-            _ => Wording::Technical,
+        let before = session.world().clone();
+        let mut playthrough =
+            self.reading.clone().map_or_else(|| Playthrough::of_story(""), Playthrough::of_lesson);
+        for statement in line.split("; ").flat_map(|text| parse_line(text).unwrap()) {
+            playthrough.act(&statement, &mut session).ok()?;
+        }
+        playthrough.ask_for_outcome(&session);
+        let Movement::InRun(Some(way)) = playthrough.play_outcome(&mut session) else {
+            return None;
         };
 
-        let mut span = Span { from, probe: None };
-        if wording == Wording::Timed {
-            span = session.probe_latency(span, asked.as_deref());
-        }
-        let span = session.play_out(span, asked.as_deref());
-        let told = session.what_if(span, wording);
-        let names = player.into_iter().flat_map(|player| &player.lesson().settings.names);
+        let (span, _) = playthrough.last_move()?.outcome()?;
+        let told = playthrough.answer(&session)?.clone();
+        let names = self.reading.iter().flat_map(|reading| &reading.player.lesson().settings.names);
         Some(Played {
             session,
             before,
             span,
             told,
+            way,
             names: names.map(|(own, shown)| (shown.clone(), own.clone())).collect(),
         })
     }
@@ -110,7 +108,7 @@ impl Stop {
         Stop {
             name: format!("{}, {line}", self.name),
             session: played.session.copy(),
-            player: self.player.clone(),
+            reading: self.reading.clone(),
         }
     }
 }
@@ -127,12 +125,8 @@ impl Played {
     /// The milliseconds for which it plays at normal speed. No deciding step may be skipped.
     fn watch(&self) -> u32 {
         let mut lab = LabState::new(self.session.copy());
-        lab.replay_outcome(self.span.from + 1, &self.told);
-        let skipped = quorarium_core::session::pacing::watching::skipped_in_what_if(
-            &self.session,
-            self.span.from,
-            &self.told.deciding_steps,
-        );
+        lab.play_way(Some(self.way.clone()));
+        let skipped = self.way.skipped(&self.session);
         for step in &self.told.deciding_steps {
             assert!(
                 !skipped.iter().any(|stretch| stretch.contains(&(step - 1))),
@@ -183,11 +177,7 @@ fn stops_of_part(lesson: &Rc<Lesson>, part: usize) -> Vec<Stop> {
             stops.last().is_none_or(|last| last.session.fingerprint() != session.fingerprint());
         if is_new && !reading.is_at_goal() {
             let name = format!("{}/{}, passage {passage}", lesson.id, part + 1);
-            stops.push(Stop {
-                name,
-                session: session.copy(),
-                player: Some(reading.shown().clone()),
-            });
+            stops.push(Stop { name, session: session.copy(), reading: Some(reading.clone()) });
         }
         next = reading.next();
     }
@@ -205,7 +195,7 @@ fn stops_of_lectures() -> Vec<Stop> {
         for step in steps {
             session.seek(step);
             let name = format!("{}/{} at {step}", lecture.protocol, lecture.name);
-            stops.push(Stop { name, session: session.copy(), player: None });
+            stops.push(Stop { name, session: session.copy(), reading: None });
         }
     }
     stops

@@ -1,6 +1,4 @@
 //! Plays a challenge in turns: the reader makes a move, the part's `turn` follows it, and only then are the goals judged.
-//!
-//! A history does not tell a move from the actions of a turn, so the player keeps its own list of the moves.
 
 use super::Block;
 use super::player::resuming::{parse_point, print_point};
@@ -8,6 +6,7 @@ use super::player::script::{holds, numbered};
 use super::player::{LessonPlayer, PlayError, ReaderAction, actions_since};
 use super::solution::parsed;
 use crate::link::Query;
+use crate::playthrough::moves::{Moves, Played, Sequel};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::statement::Statement;
 use crate::session::Session;
@@ -22,25 +21,6 @@ const PATIENCE: usize = 8;
 
 /// A goal with a long solution waits for this many moves more than the solution has.
 const SPARE_MOVES: usize = 3;
-
-/// The reader's moves at the goals of a part.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Moves {
-    /// Those that lead to the end of the present branch.
-    played: Vec<Played>,
-    /// The number of all moves, including those that were undone.
-    tried: usize,
-}
-
-/// A move and its turn.
-#[derive(Clone, Debug)]
-struct Played {
-    start: HistoryPoint,
-    /// The move, followed by those statements of the turn that had an effect.
-    statements: Vec<Statement>,
-    /// The places, among the part's goals, of those that held afterward.
-    reached: Vec<usize>,
-}
 
 impl LessonPlayer {
     /// True if the part's goals are played in turns.
@@ -79,7 +59,12 @@ impl LessonPlayer {
         let goals = self.goals().enumerate();
         let reached = goals.filter(|(_, (_, goal))| holds(&goal.task.check, run) == Ok(true));
         let reached = reached.map(|(place, _)| place).collect();
-        self.moves.played.push(Played { start, statements, reached });
+        self.moves.played.push(Played {
+            start,
+            statements,
+            named: None,
+            sequel: Sequel::Turn { reached },
+        });
         self.moves.tried += 1;
 
         let block = self.turn_block().map(|(block, _)| block);
@@ -111,26 +96,9 @@ impl LessonPlayer {
         Ok(())
     }
 
-    /// True if the reader has made a move that Undo can take back.
-    pub fn has_moves(&self) -> bool {
-        !self.moves.played.is_empty()
-    }
-
-    /// Takes back the last move and its turn. It uses a new branch, because a step would otherwise replay the move.
-    pub fn undo(&mut self, run: &mut dyn Simulation) -> Result<(), PlayError> {
-        let Some(last) = self.moves.played.last() else { return Ok(()) };
-        let returned = run.branch_off(&BranchPoint { at: last.start, ..run.point() }, "undo");
-        returned.map_err(|error| PlayError { part: self.part, block: None, error })?;
-
-        self.review = None;
-        self.update_goals(run);
-        Ok(())
-    }
-
     /// The move whose turn the run is showing, as a clause, and the step before it.
     pub fn shown_move(&self, run: &Session) -> Option<(String, u64)> {
-        let played =
-            self.moves.played.iter().rfind(|played| played.start.step <= run.position())?;
+        let played = self.moves.turns().rfind(|played| played.start.step <= run.position())?;
         let before = run.history().world_at(played.start.step);
         let _names = run.use_display_names();
         Some((Move::of(played.statements.first()?, &before)?.told(&before), played.start.step))
@@ -177,7 +145,7 @@ impl LessonPlayer {
             return run.goals_reached();
         }
         let is_reached =
-            |place| self.moves.played.iter().any(|played| played.reached.contains(&place));
+            |place| self.moves.played.iter().any(|played| played.reached().contains(&place));
         (0..self.goals.len()).map(is_reached).collect()
     }
 
@@ -198,14 +166,14 @@ impl LessonPlayer {
     pub(super) fn with_moves(&self, file: &str, name: &str) -> Option<String> {
         let heading = format!("lesson {name}\n");
         let (before, _) = file.rsplit_once(&heading)?;
-        let moves = String::from_iter(self.moves.played.iter().map(Played::text));
+        let moves = String::from_iter(self.moves.turns().map(Played::text));
         Some(format!("{before}{heading}{moves}"))
     }
 
     pub(super) fn record_moves(&self, record: &mut Query, run: &dyn Simulation) {
-        for played in &self.moves.played {
+        for played in self.moves.turns() {
             let start = print_point(&BranchPoint { at: played.start, ..run.point() }, run);
-            let reached = Vec::from_iter(played.reached.iter().map(usize::to_string)).join(" ");
+            let reached = Vec::from_iter(played.reached().iter().map(usize::to_string)).join(" ");
             record.push("move", &format!("{start}\n{reached}\n{}", played.text()));
         }
         if self.moves.tried > 0 {
@@ -226,10 +194,9 @@ impl Played {
 
     fn read(text: &str) -> Option<Played> {
         let mut fields = text.splitn(3, '\n');
-        Some(Played {
-            start: parse_point(fields.next()?)?.at,
-            reached: fields.next()?.split(' ').filter_map(|place| place.parse().ok()).collect(),
-            statements: parsed(fields.next()?).collect(),
-        })
+        let start = parse_point(fields.next()?)?.at;
+        let reached = fields.next()?.split(' ').filter_map(|place| place.parse().ok()).collect();
+        let statements = parsed(fields.next()?).collect();
+        Some(Played { start, statements, named: None, sequel: Sequel::Turn { reached } })
     }
 }

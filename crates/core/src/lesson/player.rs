@@ -25,8 +25,9 @@ pub use setback::{Repair, Setback};
 pub use view::{Goal, Outcome, Pending, PlayError, Question, ShownBlock};
 
 use super::prose::{Text, filled, plain};
-use super::{Block, Lesson, Part, Predict, challenge};
+use super::{Block, Lesson, Part, Predict};
 use crate::picture::spec::reserved::Reserved;
+use crate::playthrough::moves::Moves;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse_statement;
@@ -60,7 +61,7 @@ pub struct LessonPlayer {
     slider_branches: Vec<String>,
     /// The latest judgment of an attempt that has gone wrong.
     pub(super) review: Option<Rc<setback::Review>>,
-    pub(super) moves: challenge::Moves,
+    pub(crate) moves: Moves,
     wrong: Vec<PlayError>,
     /// What the stops of the part draw, once a plain picture has needed that.
     reserved: Rc<OnceCell<Reserved>>,
@@ -135,7 +136,7 @@ impl LessonPlayer {
             slid: None,
             slider_branches: Vec::new(),
             review: None,
-            moves: challenge::Moves::default(),
+            moves: Moves::default(),
             wrong: Vec::new(),
             reserved: Rc::default(),
         };
@@ -539,6 +540,13 @@ impl LessonPlayer {
             // A goal that has just appeared counts from here, and not from the next update.
             self.set_goals(session);
         }
+    }
+
+    /// The statements of one of a goal's buttons.
+    pub fn button(&self, block: usize, button: usize) -> &str {
+        let goal = self.goals().find(|(at, _)| *at == block);
+        goal.and_then(|(_, goal)| goal.task.buttons.get(button))
+            .map_or("", |(_, statements)| statements)
     }
 
     /// Shows one more hint for a goal.

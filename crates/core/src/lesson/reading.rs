@@ -5,15 +5,15 @@
 mod asked;
 mod record;
 mod released;
-mod run;
 mod text;
 
-pub use run::Run;
 pub use text::Heading;
 
+use super::Control;
 use super::passage::{Kind, Passage, linked};
 use super::player::{LessonPlayer, Pending, PlayError};
 use crate::link::Query;
+use crate::playthrough::{Origin, Run};
 use crate::scenario::invitation::Invitation;
 use crate::scenario::statement::Statement;
 use crate::session::Session;
@@ -39,18 +39,9 @@ pub struct Reading {
     answers: Vec<Answer>,
     /// The reader's work on the goals or the slider, while they look back at an earlier passage.
     attempt: Option<Query>,
-    is_in_what_if: bool,
     /// The number of goals that the solution reaches.
     solved: usize,
     solution: Option<String>,
-}
-
-/// The state from which a stop's movement starts.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Origin {
-    /// A step, or a time in Multi-Raft.
-    pub position: u64,
-    pub time: Micros,
 }
 
 /// The reader's choice at the question in a block.
@@ -73,7 +64,6 @@ impl Reading {
             at: 0,
             answers: Vec::new(),
             attempt: None,
-            is_in_what_if: false,
             solved: 0,
             solution: None,
         }
@@ -117,12 +107,6 @@ impl Reading {
         Some(self.at + 1).filter(|next| *next < self.passages.len() && !self.has_open_goal())
     }
 
-    /// The passage that Back leads to.
-    pub fn previous<R: Run>(&self) -> Option<usize> {
-        let previous = self.at.checked_sub(1)?;
-        Some(if R::CAN_GO_BACK || !self.passage().opens_stop { previous } else { 0 })
-    }
-
     /// Where the movement to the present stop began, unless the reader has caused it.
     pub fn origin(&self) -> Option<Origin> {
         self.origins[self.stop_start()]
@@ -142,14 +126,10 @@ impl Reading {
         self.passages[..self.stop_start()].last().is_some_and(|last| last.kind == Kind::Goals)
     }
 
-    /// True if the reader has left the story, to act on its cluster.
-    pub fn is_in_what_if(&self) -> bool {
-        self.is_in_what_if
-    }
-
-    /// True if the reader controls the cluster.
-    pub fn is_acting(&self) -> bool {
-        self.is_in_what_if || self.has_open_goal()
+    /// The buttons that the reader may use on the cluster. A goal that has been reached takes them away.
+    pub fn controls(&self) -> &[Control] {
+        let is_over = self.follows_goal() && self.player.pending() != Pending::Goals;
+        if is_over || (self.is_done() && self.solved > 0) { &[] } else { self.shown.controls() }
     }
 
     /// The move that the present stop hands to the reader. Continue makes it too.
@@ -162,7 +142,7 @@ impl Reading {
     pub fn invitation(&self, run: &dyn Simulation) -> Option<(Invitation, Statement)> {
         let is_last_passage =
             self.next().is_some_and(|next| !self.player.has_come_to(&self.passages[next]));
-        let is_open = is_last_passage && !self.is_in_what_if && self.player.is_at_stop(run);
+        let is_open = is_last_passage && self.player.is_at_stop(run);
         is_open.then(|| self.player.invitation())?
     }
 
@@ -218,7 +198,7 @@ impl Reading {
 
     /// Picks an answer to the question that is shown. It can be changed until the run goes on.
     pub fn choose(&mut self, choice: usize) {
-        if let (Kind::Question(block), false) = (self.passage().kind, self.is_in_what_if) {
+        if let Kind::Question(block) = self.passage().kind {
             self.answers.retain(|answer| answer.block != block);
             self.answers.push(Answer { block, choice });
             self.player.choose(choice);
@@ -226,19 +206,19 @@ impl Reading {
         }
     }
 
-    /// Follows an action on the cluster. A reader who acts while a goal lies just ahead has begun that goal, and anywhere else
-    /// they have begun a what-if.
-    pub fn follow_action(&mut self) {
-        match self.goal_ahead() {
-            Some(goal) => self.at = goal,
-            None => self.is_in_what_if = true,
+    /// Follows an action on the cluster. A reader who acts while only text lies before a goal has begun that goal. Returns false
+    /// if there is none.
+    pub fn begin_goal(&mut self) -> bool {
+        if let Some(goal) = self.goal_ahead().filter(|_| !self.has_open_goal()) {
+            self.at = goal;
+            self.show();
         }
-        self.show();
+        self.has_open_goal()
     }
 
-    /// True if an action on the cluster is an attempt at a goal, and no what-if.
+    /// True if a goal is open, or only text lies before it.
     pub fn is_at_goal(&self) -> bool {
-        !self.is_in_what_if && (self.has_open_goal() || self.goal_ahead().is_some())
+        self.has_open_goal() || self.goal_ahead().is_some()
     }
 
     /// The passage of a goal that only text separates from the present one.
@@ -250,14 +230,21 @@ impl Reading {
         (self.at + 1..self.passages.len()).find(is_ready).filter(|_| self.attempt.is_none())
     }
 
-    /// Undoes the what-if.
+    /// Returns to the state that the present passage describes.
     #[must_use]
     pub fn return_to_story<R: Run>(&mut self, run: &mut R) -> Option<R> {
-        if self.has_own_run() {
-            let returned = self.player.return_to_stop(run);
-            self.report(returned);
+        if !self.has_own_run() {
+            return self.go_to(self.at, run);
         }
-        self.go_to(self.at, run)
+
+        // A slider keeps its value, which has to be run again from the stop.
+        let mut returned = self.player.return_to_stop(run);
+        if let Some(((value, _), session)) = self.player.slid().zip(run.as_session_mut()) {
+            returned = returned.and(self.player.slide(Some(value), session));
+        }
+        let new_run = self.go_to(self.at, run);
+        self.report(returned);
+        new_run
     }
 
     /// Brings the text up to date with the player. Reaching the open goals leads on to the next stop.
@@ -302,7 +289,6 @@ impl Reading {
     /// Plays the script as far as a passage, or until a goal is open or the script fails.
     fn play_to(&mut self, index: usize, run: &mut impl Run) {
         self.problem.clear();
-        self.is_in_what_if = false;
 
         // The first stop may have messages in flight, which start from where they were sent.
         self.origins[0].get_or_insert(Origin { position: run.point().at.step, time: Micros::ZERO });

@@ -5,6 +5,7 @@ use crate::explain::stall::Wording;
 use crate::picture::layouts::plain::renamed;
 use crate::picture::spec::PictureSpec;
 use crate::scenario::picture_parts::Parts;
+use crate::session::Session;
 use serde::{Deserialize, Serialize};
 
 /// A lesson without such a block has the default.
@@ -32,5 +33,12 @@ impl Lesson {
     pub fn lend_names(&self, picture: PictureSpec) -> PictureSpec {
         let Settings { names, people, .. } = &self.settings;
         PictureSpec { words: names.clone(), people: people.clone(), ..picture }
+    }
+}
+
+impl Session {
+    /// A generated sentence or a label, with a lesson's names for its values.
+    pub fn reworded(&self, text: &str) -> String {
+        renamed(text, &self.renamed_words())
     }
 }

@@ -169,7 +169,7 @@ impl PictureSpec {
             people,
             hidden_logs,
             words,
-            cited_entries: self.cited_entries,
+
             ..PictureSpec::default()
         }
     }

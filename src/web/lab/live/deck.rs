@@ -14,7 +14,6 @@ use crate::web::action::{Commands, UiAction};
 use crate::web::browser::lazy::lazy;
 use crate::web::browser::location;
 use crate::web::lab::state::LabState;
-use crate::web::lab::state::reader::cues::Place;
 use crate::web::lab::state::reader::moves;
 use crate::web::lab::view::reader::lecture_summary;
 use crate::web::player::presenter::{self, Deck, NewPresenter, Presenter, Slide};
@@ -47,7 +46,7 @@ impl Deck for LabDeck {
         let lab = find::<LiveLab>(page)?;
         lab.state.hand_over_to_presenter();
         moves::follow(&mut lab.state);
-        let (state, place) = (&lab.state, Place::of(&lab.state));
+        let (state, place) = (&lab.state, lab.state.place());
         let extras = match place.cues.is_empty() {
             true => Extras {
                 words: step_words(state),
@@ -97,7 +96,7 @@ impl Deck for LabDeck {
 
 /// Goes to the next or the previous cue. If the run has no stops, this goes to a headline or a step.
 fn turn(state: &mut LabState, is_forward: bool, stride: Stride) {
-    let place = Place::of(state);
+    let place = state.place();
     // A presentation remote cannot press the link back to a problem or on to a summary, so the click after the last stop does.
     if is_forward && place.next().is_none() && !state.playback.is_replaying() {
         if let Some(from) = &state.sharing.from
@@ -156,8 +155,7 @@ pub fn apply(page: &mut dyn Playable, action: UiAction) -> Result<(), String> {
             UiAction::Press(node @ Target::Node(_))
                 if options.panel.is_none() && options.choosing().is_none() =>
             {
-                let is_selected = options.selected == Some(node);
-                state.view_options.selected = (!is_selected).then_some(node);
+                state.pick(node);
                 return Ok(());
             }
             _ if let Some(command) = moves::Command::of(&action) => {
@@ -167,7 +165,10 @@ pub fn apply(page: &mut dyn Playable, action: UiAction) -> Result<(), String> {
             // Only the cluster view is large enough for an audience.
             UiAction::NextView => return Ok(()),
             UiAction::StepBy(1) if is_detour => {
-                explore(state, true, Stride::Step);
+                if state.run.session().next_due().is_none() {
+                    state.let_run();
+                }
+                state.apply(action);
                 return Ok(());
             }
             UiAction::Skip if is_detour => state.let_run(),
@@ -180,33 +181,20 @@ pub fn apply(page: &mut dyn Playable, action: UiAction) -> Result<(), String> {
 
 /// Carries out a command that concerns a detour. If the command turns the slide instead, this returns its direction and stride.
 pub fn run_on_lab(state: &mut LabState, command: &Command) -> Option<(bool, Stride)> {
-    state.refusal.clear();
     if matches!(command, Command::Return) && state.is_lecturers_detour() {
-        state.go_back();
+        state.return_to_script();
     }
     let (is_forward, is_page) = command.turn()?;
     let stride = if is_page { Stride::Page } else { Stride::Arrow };
     // The lecturer has moved on, and a panel or a sheet would cover the next stop.
-    let options = &mut state.view_options;
-    (options.panel, options.sheet, options.selected) = (None, None, None);
+    state.uncover();
     if !state.is_lecturers_detour() {
         return Some((is_forward, stride));
     }
-    explore(state, is_forward, stride);
-    None
-}
-
-/// Moves on a detour. The page keys go forward to the outcome, or back to the script, and other keys move by one step.
-fn explore(state: &mut LabState, is_forward: bool, stride: Stride) {
-    match stride {
-        Stride::Page if !is_forward || state.shown_answer().is_some() => state.go_back(),
-        Stride::Page if state.playback.end_replay(&mut state.run) => {}
-        Stride::Page => state.play_out(),
-        _ => {
-            if is_forward && state.run.session().next_due().is_none() {
-                state.let_run();
-            }
-            state.apply(stride.action(is_forward));
-        }
+    if is_forward {
+        state.go_on()
+    } else {
+        state.go_back()
     }
+    None
 }

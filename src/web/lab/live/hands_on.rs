@@ -34,15 +34,9 @@ impl LiveLab {
     /// Downloads the code for a bubble or a what-if as soon as the reader wants one.
     pub(super) fn follow_hands(&mut self) {
         let state = &mut self.state;
-        state.hands_on.is_from_host = false;
+        state.follow_hands();
 
-        // After a presentation, a lab without a script has nothing to return to.
-        let has_script = state.reader.is_on() || self.appearance.picture.is_some();
-        if !has_script && !state.view_options.is_presenting && state.excursion.has_left() {
-            state.stay();
-        }
-
-        let awaits_outcome = state.excursion.awaits_outcome();
+        let awaits_outcome = state.playthrough.awaits_outcome();
         if !awaits_outcome && state.bubble().is_none() {
             return;
         }
@@ -52,10 +46,7 @@ impl LiveLab {
                 // The page has chosen its picture and its words before there was an outcome.
                 self.handle.update_if(|_| true);
             }
-            None if self.handle.has_failed(CODE) => {
-                state.give_up_outcome();
-                state.refusal = lookup(NOT_LOADED).to_string();
-            }
+            None if self.handle.has_failed(CODE) => state.give_up_what_if(lookup(NOT_LOADED)),
             _ => {}
         }
     }
@@ -63,12 +54,12 @@ impl LiveLab {
     /// Says what has changed since a step. Returns `None` until the code for that has been downloaded.
     pub(crate) fn changes_since(&self, from: u64) -> Option<WhatIf> {
         let (span, state) = (Span { from, probe: None }, &self.state);
-        Some((self.handle.load(CODE)?.what_if)(state.run.session(), span, state.hands_on.wording))
+        Some((self.handle.load(CODE)?.what_if)(state.run.session(), span, state.offer.wording))
     }
 
     /// The tags of the stop's move, once the picture has come to that stop.
     fn invited_tags(&self) -> Vec<tags::Tag> {
-        let invited = self.state.hands_on.invited.as_ref();
+        let invited = self.state.offer.invited.as_ref();
         let invited =
             invited.filter(|_| self.allows_faults() && !self.state.playback.is_replaying());
         invited.map_or(Vec::new(), |invited| {
@@ -139,7 +130,7 @@ impl LiveLab {
         let closes =
             event.type_() == "pointerdown" && self.state.bubble().is_some() && pressed().is_none();
         if closes {
-            self.state.view_options.selected = None;
+            self.state.close_bubble();
         }
         closes
     }

@@ -16,6 +16,7 @@ use quorarium_core::catalog::custom::is_custom;
 use quorarium_core::link::figure::RestingStop;
 use quorarium_core::link::ready::READY_LABS;
 use quorarium_core::link::{Link, QUESTION_PARAMETERS, Query, Source, TEXT_MAX};
+use quorarium_core::playthrough::Playthrough;
 use quorarium_core::scenario::drawing::PictureChoice;
 use quorarium_core::scenario::section;
 use quorarium_core::session::typed_line::SEED;
@@ -88,9 +89,8 @@ fn open_and_review(lab: &mut LiveLab, ready: Ready) {
     let opened = lab.state.run.shown.fingerprint;
     let notice = async move { (opened, (REVIEW.load)().await.map(|review| (review.code)(&text))) };
     lab.handle.spawn(notice, |lab, (opened, notice)| {
-        let LabState { run, sharing, .. } = &mut lab.state;
-        if run.shown.fingerprint == opened && sharing.notice.is_empty() {
-            sharing.notice = notice.unwrap_or_default();
+        if lab.state.run.shown.fingerprint == opened && lab.state.sharing.notice.is_empty() {
+            lab.state.notify(notice.unwrap_or_default());
         }
     });
 }
@@ -108,7 +108,7 @@ pub fn visit(
     }
     state.choose_picture(query.take_value("picture", PictureChoice::of_viewer));
     let stop = query.take_value(RestingStop::PARAMETER, RestingStop::parse);
-    let what_if = query.take_value(LabState::WHAT_IF, |text| Some(text.to_string()));
+    let what_if = query.take_value(Playthrough::WHAT_IF, |text| Some(text.to_string()));
     let is_in_lab =
         query.take_value(LabState::IN_LAB, |text| (text == "1").then_some(())).is_some();
     let has_question = query.get("ask").is_some()
@@ -130,9 +130,8 @@ pub fn visit(
     if link.is_dark.is_some() {
         set_theme(link.is_dark);
     }
-    state.sharing.followed = Some(link.clone());
+    state.follow_link(link.clone());
     if let Some(source) = link.source.clone() {
-        state.sharing.is_opening = true;
         let protocol = protocol.to_string();
         return Some(Box::pin(async move {
             Ready {
@@ -252,7 +251,7 @@ pub fn snapshot(state: &LabState) -> Snapshot {
 }
 
 fn addressed(state: &mut LabState, Addressed { address, is_abridged, saved, .. }: Addressed) {
-    state.sharing.address.shortcoming = match address {
+    let shortcoming = match address {
         Err(_) => Some(tr!("This story is too long for a link. To share it, save it to a file.")),
         Ok(_) => is_abridged.then(|| {
             tr!("A link to this story leaves out your comments and checks. A file keeps them.")
@@ -263,24 +262,18 @@ fn addressed(state: &mut LabState, Addressed { address, is_abridged, saved, .. }
         && is_losing_texts()
         && state.view_options.shown_story().is_none()
     {
-        state.sharing.notice = tr!("This run will be lost when you leave, because it is too long for a link and the browser's storage is full or blocked. Save it to a file.").to_string();
+        state.notify(tr!("This run will be lost when you leave, because it is too long for a link and the browser's storage is full or blocked. Save it to a file.").to_string());
     }
     if saved.as_ref().is_some_and(|text| text.len() > TEXT_MAX) && !is_losing_texts() {
-        state.sharing.notice = tr!("This run is too large to reopen from a link or a file. Shorten it, or use the command line to run its file.").to_string();
+        state.notify(tr!("This run is too large to reopen from a link or a file. Shorten it, or use the command line to run its file.").to_string());
     }
-    state.sharing.address.text = Some(address.map(|it| location::page() + &it));
-    record_entry(state, saved);
+    state.set_address(address.map(|it| location::page() + &it), shortcoming);
+    state.record_entry(saved);
 }
 
 /// Saves an edit at once, because a link is made only after a delay.
 pub fn save_edit(state: &mut LabState, remote: &Remote) {
-    if std::mem::take(&mut state.sharing.saving.is_due) {
-        record_entry(state, remote.save(snapshot(state)));
+    if state.take_unsaved_edit() {
+        state.record_entry(remote.save(snapshot(state)));
     }
-}
-
-/// Records that the address bar shows the current branch, and which text was saved for it.
-fn record_entry(state: &mut LabState, saved: Option<String>) {
-    state.enter_branch();
-    saved.into_iter().for_each(|text| state.sharing.saving.text = text);
 }

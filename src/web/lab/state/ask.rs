@@ -4,7 +4,6 @@
 //! The lab itself uses only the queue, the address, the roll call and `is_stale`. Only the panel calls the code in
 //! these modules, so that it is downloaded with the panel.
 
-#[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod commands;
 mod grid;
 pub(crate) mod showing;
@@ -76,6 +75,18 @@ pub(crate) struct Ask {
 }
 
 impl Ask {
+    /// Begins with the question that was saved, when the panel first opens.
+    pub fn resume_once(&mut self, saved: impl FnOnce() -> String) {
+        if !std::mem::replace(&mut self.is_resumed, true) {
+            self.queue.insert(0, commands::Command::Resume(saved()).to_string());
+        }
+    }
+
+    /// The record of the question, if that has changed since the last call.
+    pub fn take_unsaved(&mut self) -> Option<String> {
+        std::mem::take(&mut self.is_unsaved).then(|| self.draft.record(&self.topics).to_string())
+    }
+
     pub fn bounds(&self) -> Bounds {
         self.draft.bounds(self.suited)
     }

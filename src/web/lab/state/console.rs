@@ -62,6 +62,11 @@ struct Aside {
 }
 
 impl Console {
+    /// Notes that its prompt has got the focus.
+    pub(crate) fn take_focus(&mut self) {
+        self.wants_focus = false;
+    }
+
     /// True if it is open in a column, which the service's data shares.
     pub(crate) fn has_column(&self) -> bool {
         self.is_open && self.is_column
@@ -112,7 +117,7 @@ impl LabState {
         if std::mem::replace(&mut console.was_presenting, is_presenting) != is_presenting {
             console.choice = None;
         }
-        let is_needed = self.asked_for.as_ref().is_some_and(|it| !it.starts_with(RECIPE));
+        let is_needed = self.offer.asked_for.as_ref().is_some_and(|it| !it.starts_with(RECIPE));
         if is_needed && has_room && !is_presenting {
             console.choice.get_or_insert(true);
         }

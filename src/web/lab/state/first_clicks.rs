@@ -11,7 +11,7 @@ pub fn statement(state: &LabState, line: &str) -> Option<Statement> {
     let scene = &state.run.shown.scene;
     let node = |name: &str| scene.nodes.iter().any(|it| it.name == name).then(|| Word::new(name));
     let is_next_write =
-        |command: &str| state.asked_for.is_none() && command == state.next_command();
+        |command: &str| state.offer.asked_for.is_none() && command == state.next_command();
     Some(match Vec::from_iter(line.split(' '))[..] {
         ["crash", name] => Statement::Node(NodeVerb::Crash, node(name)?),
         ["restart", name] => Statement::Node(NodeVerb::Restart, node(name)?),

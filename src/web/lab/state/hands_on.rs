@@ -2,66 +2,19 @@
 
 use super::{LabState, input};
 use crate::web::action::UiAction;
-use quorarium_core::explain::stall::Wording;
-use quorarium_core::lesson::Control;
 use quorarium_core::picture::parts::target::Target;
-use quorarium_core::session::resolving::moves::{Actor, InvitedMove, Move};
+use quorarium_core::session::resolving::moves::{Actor, Move};
 use quorarium_core::session::typed_line::READER;
 
 #[derive(Default)]
 pub(crate) struct HandsOn {
-    pub invited: Option<InvitedMove>,
     /// True if a touch opens a bubble instead of the inspector.
     pub has_bubbles: bool,
-    /// The kinds of action that a goal leaves out of the bubbles.
-    pub withheld: Vec<Control>,
-    /// At a goal, the lines of its solution. A bubble has the kinds of action that they need.
-    pub solution: Option<Vec<String>>,
-    /// At a goal, the values that the reader can propose.
-    pub values: Vec<String>,
-    /// True at a goal that is played in turns, where the reader decides who starts an election.
-    pub is_in_turns: bool,
-    /// The client that a lesson has chosen for the next write.
-    pub writer: Option<String>,
     /// True while an action comes from the page around an embed, which also decides what is played after it.
     pub is_from_host: bool,
     /// In the studio's preview, the author's actions wait here for the studio, which writes them into the figure.
     pub for_studio: Option<Vec<String>>,
     pub(super) bubble: Option<Target>,
-    /// The words that a what-if may use.
-    pub wording: Wording,
-    /// True until the lesson has introduced the timers, so that a bubble does not offer one.
-    pub hides_timers: bool,
-}
-
-impl HandsOn {
-    /// False for a line that is no move at the present goal, because neither its controls nor its solution have that kind.
-    pub fn permits(&self, line: &str) -> bool {
-        let Some(solution) = &self.solution else { return true };
-        let control = match kind(line) {
-            "timeout" if self.is_in_turns => return true,
-            "timeout" | "deliver" | "drop" | "retry" | "recipe" => Some(Control::Suggested),
-            "request" | "propose" => Some(Control::Request),
-            "crash" => Some(Control::Crash),
-            "isolate" => Some(Control::Partition),
-            "restart" | "resume" | "heal" => Some(Control::Heal),
-            _ => None,
-        };
-
-        control.is_some_and(|control| !self.withheld.contains(&control))
-            || solution.iter().any(|known| kind(known) == kind(line))
-    }
-}
-
-/// The word that an action has in common with the lines of a solution that it can stand for.
-pub(crate) fn kind(line: &str) -> &str {
-    match line.split(' ').next().unwrap_or_default() {
-        "restart" if line.contains("force-new-cluster") => "force-new-cluster",
-        "partition" | "cut" => "isolate",
-        "heartbeat" => "timeout",
-        "ask" | "kubectl" => "request",
-        word => word,
-    }
 }
 
 impl LabState {
@@ -72,6 +25,26 @@ impl LabState {
         self.hands_on.bubble.filter(|target| is_uncovered && options.selected == Some(*target))
     }
 
+    pub(crate) fn close_bubble(&mut self) {
+        self.view_options.selected = None;
+    }
+
+    /// Marks the next action as one from the page around an embed.
+    pub(crate) fn expect_hosts_action(&mut self) {
+        self.hands_on.is_from_host = true;
+    }
+
+    /// Ends what holds only for one action, or only during a presentation. It is called before each frame.
+    pub(crate) fn follow_hands(&mut self) {
+        self.hands_on.is_from_host = false;
+
+        // After a presentation, a lab without a script has nothing to return to.
+        let has_script = self.reader.is_on() || self.playthrough.reading().is_some();
+        if !has_script && !self.view_options.is_presenting {
+            self.playthrough.stay();
+        }
+    }
+
     /// Opens or closes the bubble of an object, or else opens its inspector.
     pub(super) fn open_target(&mut self, target: Target) {
         let is_object = matches!(
@@ -80,7 +53,7 @@ impl LabState {
         );
         // A goal about lying needs the ways to change a message, which are too many for a bubble.
         let can_change = |number| !self.run.session().world().lies(number).is_empty();
-        let is_lie = self.hands_on.solution.is_some() && target.message().is_some_and(can_change);
+        let is_lie = self.offer.solution.is_some() && target.message().is_some_and(can_change);
 
         if self.hands_on.has_bubbles && is_object && !is_lie && self.view_options.panel.is_none() {
             self.hands_on.bubble = (self.bubble() != Some(target)).then_some(target);
@@ -117,7 +90,7 @@ impl LabState {
     pub(crate) fn is_invited(&self, action: &UiAction) -> bool {
         let session = self.run.session();
         let read = |line: String| (READER.get()?.read_line)(session, &line, false).ok();
-        self.hands_on.invited.as_ref().is_some_and(|invited| {
+        self.offer.invited.as_ref().is_some_and(|invited| {
             match self.readers_line(action).and_then(read).as_deref() {
                 Some([only]) => Move::of(only, session.world()).as_ref() == Some(&invited.action),
                 _ => false,

@@ -82,9 +82,8 @@ pub(crate) fn choosable(scene: &Scene) -> NodeSet {
 
 /// Handles a click on a target. For most targets, a click toggles the target's panel.
 fn press(lab: &LabState, target: Target) -> Option<UiAction> {
-    let hands_on = &lab.hands_on;
     let has_move =
-        hands_on.has_bubbles && (hands_on.invited.is_some() || hands_on.solution.is_some());
+        lab.hands_on.has_bubbles && (lab.offer.invited.is_some() || lab.offer.solution.is_some());
     match target {
         Target::Step(step) => Some(UiAction::Seek(step)),
         Target::Branch(place) => switch(&lab.run, place),

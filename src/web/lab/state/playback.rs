@@ -1,12 +1,14 @@
 //! The clock on the screen: playing, stepping, seeking and replaying a run.
 
 use super::captions::Captions;
+use super::glide::Glide;
 use super::lying::Liar;
 use super::run::LabRun;
 use super::transition::Transition;
 use crate::web::crash;
 use crate::web::pace::{Advance, Pace, STILL_MS, Speed};
 use quorarium_core::picture::parts::message::Flights;
+use quorarium_core::playthrough::{self, Way};
 use quorarium_core::scene::Scene;
 use quorarium_core::session::pacing::traffic::{Tempo, Traffic};
 use quorarium_core::session::pacing::watching;
@@ -43,6 +45,8 @@ pub struct Playback {
     /// The stretches that it fast-forwards.
     skipped: Vec<Range<u64>>,
     is_replay_paused: bool,
+    /// The end of that replay, which follows its last step.
+    glide: Option<Glide>,
     /// The step at which a console command will be over. The steps up to it are not recorded yet, so
     /// an action in between extends the run and opens no branch.
     command_end: Option<u64>,
@@ -78,6 +82,7 @@ impl Playback {
             replay: None,
             skipped: Vec::new(),
             is_replay_paused: false,
+            glide: None,
             command_end: None,
             tour: None,
             is_idle: false,
@@ -101,6 +106,10 @@ impl Playback {
         self.set_speed(speed);
     }
 
+    pub(crate) fn hover(&mut self, message: Option<u64>) {
+        self.hovered = message;
+    }
+
     pub fn speed(&self) -> Speed {
         self.pace.speed
     }
@@ -111,7 +120,9 @@ impl Playback {
 
     /// True if animation frames are needed for playback, a replay or a transition.
     pub fn is_moving(&self) -> bool {
-        self.is_running() || self.transition.is_some()
+        self.is_running()
+            || self.transition.is_some()
+            || (self.glide.is_some() && !self.is_replaying())
     }
 
     /// True while the clock runs, in playback or in a replay.
@@ -297,6 +308,7 @@ impl Playback {
         if self.is_replaying() && !self.is_playing {
             self.is_replay_paused.toggle();
         } else {
+            self.end_glide(run);
             self.is_playing.toggle();
             self.replay = None;
         }
@@ -379,18 +391,27 @@ impl Playback {
         self.replay_except(vec![start], run, from);
     }
 
-    /// Replays the way to a story's stop, without the time for which its author let the cluster idle.
-    pub(crate) fn replay_story(&mut self, run: &mut LabRun, from: u64) {
-        self.replay_except(watching::skipped_in_story(run.session(), from).0, run, from);
+    /// Replays the way to a stop or to an outcome.
+    pub(super) fn replay_way(&mut self, way: &Way, run: &mut LabRun) {
+        let glide = Glide::of(way, run.session()).filter(|_| !self.reduced_motion);
+        self.replay_except(way.skipped(run.session()), run, way.from.position);
+
+        // The previous stop may lie some time after its last step, and the messages must not jump back.
+        if self.is_replaying() {
+            self.clock = self.clock.max(way.from.time);
+        } else if let Some(glide) = &glide {
+            self.clock = glide.clock();
+        }
+        self.glide = glide;
     }
 
-    /// Replays the way to a lesson's stop, including the events that its text may be about.
-    #[cfg(target_arch = "wasm32")]
-    pub(crate) fn replay_lesson(&mut self, run: &mut LabRun, from: u64) {
-        self.replay_except(watching::skipped_in_lesson(run.session(), from), run, from);
+    fn end_glide(&mut self, run: &LabRun) {
+        if self.glide.take().is_some() && !self.is_replaying() {
+            self.clock = run.session().now();
+        }
     }
 
-    pub(super) fn replay_except(&mut self, skipped: Vec<Range<u64>>, run: &mut LabRun, from: u64) {
+    fn replay_except(&mut self, skipped: Vec<Range<u64>>, run: &mut LabRun, from: u64) {
         let last = run.session().position();
         run.forget_after(0);
         if !self.reduced_motion && from < last {
@@ -425,6 +446,7 @@ impl Playback {
 
     /// Skips to the end of the replay. Returns false if no replay was in progress.
     pub(crate) fn end_replay(&mut self, run: &mut LabRun) -> bool {
+        self.end_glide(run);
         let replay = self.replay.take();
         if let Some(last) = replay {
             let is_touring = self.is_touring();
@@ -448,6 +470,7 @@ impl Playback {
 
     /// Ends the replay at the step that is on the screen.
     pub(crate) fn leave_replay(&mut self, run: &mut LabRun) {
+        self.end_glide(run);
         if self.replay.take().is_some() {
             self.follow(run);
             run.refresh(self.is_playing);
@@ -493,6 +516,12 @@ impl Playback {
         if is_touring {
             self.is_playing = self.tour.is_some();
         }
+
+        if let Some(glide) = self.glide.as_mut().filter(|_| self.replay.is_none()) {
+            glide.tick(at);
+            self.clock = glide.clock();
+            self.glide.take_if(|glide| glide.is_over());
+        }
     }
 
     /// Starts to play the rest of the scenario from stop to stop.
@@ -511,13 +540,13 @@ impl Playback {
             self.tour = None;
             return self.stop_at(run);
         };
-        let reading = watching::reading_ms(run.note().unwrap_or_default()) as f64;
+        let reading = watching::reading_ms(run.caption().unwrap_or_default()) as f64;
         let slowness = f64::from(Pace::new().speed.0) / f64::from(self.pace.speed.0.max(1));
         if at >= *tour.leaves_at.get_or_insert(at + reading * slowness) {
             tour.leaves_at = None;
             let next = run.session().stops().iter().map(|it| it.step).find(|step| *step > here);
             run.session_mut().seek(next.unwrap_or(last));
-            self.replay_story(run, here);
+            self.replay_way(&Way::since(here, playthrough::Pace::Story), run);
         }
     }
 

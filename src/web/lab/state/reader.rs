@@ -1,14 +1,14 @@
-//! The story reader, which goes through a run from stop to stop. A link, an embed and presenter mode all use it.
+//! The lab as the reader of a story, in a link, an embed or a presentation.
 //!
-//! This file holds the reader's state, which the lab needs from the start. The rest is downloaded with the code for links.
+//! This file holds what the lab needs from the start. The rest is downloaded with the code for links.
 
-#[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod cues;
-#[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod moves;
 #[cfg(test)]
 mod tests;
 
+use super::LabState;
+use quorarium_core::playthrough::Playthrough;
 use quorarium_core::session::Session;
 use quorarium_engine::sim::history::AnnotationKind;
 
@@ -16,41 +16,22 @@ use quorarium_engine::sim::history::AnnotationKind;
 pub(crate) struct StoryReader {
     /// True if the run was opened as a story.
     is_on: bool,
-    /// The branch on which the story begins. It may go on to other endings on later branches.
-    first_branch: String,
-    /// The index of the cue that is shown, or else of the next one on this branch. Several cues may share a step, so the step
-    /// alone does not say.
-    at: usize,
     /// True if the story began to play by itself, so that its bar needs a Pause button.
     pub is_played: bool,
 }
 
 impl StoryReader {
-    /// A reader of the story that begins on this branch.
-    pub fn reading(first_branch: String) -> StoryReader {
-        StoryReader { is_on: true, first_branch, ..StoryReader::default() }
-    }
-
-    /// The same for a presentation, after which the lab has its own controls again.
-    #[cfg(any(test, target_arch = "wasm32"))]
-    pub fn presenting(first_branch: String) -> StoryReader {
-        StoryReader { first_branch, ..StoryReader::default() }
-    }
-
-    pub fn cue(&self) -> usize {
-        self.at
-    }
-
     /// True if the run was opened as a story, even if the reader has left it since.
     pub fn is_on(&self) -> bool {
         self.is_on
     }
+}
 
-    /// Makes the story follow a branch to its new name.
-    pub fn follow_rename(&mut self, old: &str, new: &str) {
-        if self.first_branch == old {
-            self.first_branch = new.to_string();
-        }
+impl LabState {
+    /// Begins the story that starts on this branch. Unless it `is_read`, it is only presented, and the lab keeps its own controls.
+    pub(super) fn begin_story(&mut self, first_branch: &str, is_read: bool) {
+        self.reader = StoryReader { is_on: is_read, is_played: false };
+        self.playthrough = Playthrough::of_story(first_branch);
     }
 }
 

@@ -32,9 +32,10 @@ impl LabState {
         if self.view_options.asks_why() {
             self.close();
         }
-        match self.excursion.has_moves() {
-            true => self.play_out(),
-            false => self.playback.toggle(&mut self.run),
+        if self.playthrough.is_on_detour() && self.playthrough.undoable() > 0 {
+            self.play_out()
+        } else {
+            self.playback.toggle(&mut self.run)
         }
     }
 

@@ -8,7 +8,7 @@ use quorarium_core::picture::layouts::stage::{self, Stage};
 use quorarium_core::scene::NodeScene;
 use quorarium_core::scene::consequences::LostWrite;
 use quorarium_core::session::Session;
-use quorarium_core::session::past::bookmark::{Bookmark, BranchPoint};
+use quorarium_core::session::past::bookmark::Bookmark;
 use quorarium_core::session::running::capacity::{LAB_STEPS_MAX, full_notice};
 use quorarium_engine::protocol::profile::Workload;
 use quorarium_engine::translation::{lookup, tr};
@@ -25,8 +25,6 @@ pub struct LabRun {
     stashed: Option<Box<Session>>,
     /// How many extra earlier steps to describe, beyond the default window.
     pub earlier: u64,
-    /// The position to return to after a detour.
-    pub bookmark: Option<Bookmark>,
     /// The view model of the current step.
     pub shown: ViewModel,
     /// True while only the picture reads the scene, so that an action need not copy long logs.
@@ -54,7 +52,6 @@ impl LabRun {
             trace_cache,
             stashed: None,
             earlier: 0,
-            bookmark: None,
             shown,
             is_abridged: false,
             explained: Explained::default(),
@@ -153,7 +150,7 @@ impl LabRun {
 
     /// Makes the remembered positions follow a branch to its new name.
     pub(crate) fn follow_rename(&mut self, old: &str, new: &str) {
-        let places = self.scenario_ends.iter_mut().chain(&mut self.bookmark);
+        let places = self.scenario_ends.iter_mut();
         places.filter(|it| it.branch == old).for_each(|it| it.branch = new.to_string());
     }
 
@@ -173,7 +170,6 @@ impl LabRun {
     }
 
     /// Rebuilds all sentences. A run that comes from another page may have been shown in another language there.
-    #[cfg(target_arch = "wasm32")]
     pub(crate) fn retranslate(&mut self) {
         self.trace_cache = TraceCache::default();
         self.stall_line.forget();
@@ -210,7 +206,7 @@ impl LabRun {
         // The last note is never replaced, so from there on the protocol's own headlines count.
         let step = self.session.position();
         let is_told = self.session.stops().last().is_some_and(|stop| stop.step > step)
-            || self.note().is_none();
+            || self.caption().is_none();
         let headline =
             |run: &LabRun| if is_told { run.headline() } else { run.session.headline().1 };
         let now = headline(self);
@@ -221,7 +217,7 @@ impl LabRun {
             } else if !self.take_step() {
                 return;
             }
-            let is_moment = (!is_told || self.note().is_none()) && self.is_at_key_moment();
+            let is_moment = (!is_told || self.caption().is_none()) && self.is_at_key_moment();
             if headline(self) != now || is_moment || self.has_new_consequence() {
                 return;
             }
@@ -230,18 +226,13 @@ impl LabRun {
 
     /// What the audience reads: the author's note, or else the headline.
     fn headline(&self) -> String {
-        self.note().map_or_else(|| self.session.headline().1, str::to_string)
-    }
-
-    /// The author's note for the current step. It is hidden on a detour, where it would no longer be true.
-    pub fn note(&self) -> Option<&str> {
-        self.caption().filter(|_| self.bookmark.is_none())
+        self.caption().map_or_else(|| self.session.headline().1, str::to_string)
     }
 
     fn go_to_start_of_headline(&mut self) {
         let now = self.headline();
         while let Some(before) = self.session.position().checked_sub(1) {
-            if self.note().is_none() && self.is_at_key_moment() {
+            if self.caption().is_none() && self.is_at_key_moment() {
                 return;
             }
             self.session.seek(before);
@@ -271,24 +262,6 @@ impl LabRun {
     /// True if there is a session to restore.
     pub(crate) fn has_stashed(&self) -> bool {
         self.stashed.is_some()
-    }
-
-    /// Bookmarks the current position and starts a detour branch, so that the next statement leaves the current branch
-    /// unchanged. Returns the new branch's name.
-    pub(crate) fn begin_detour(&mut self) -> Option<String> {
-        let here = self.place();
-        let from = BranchPoint::of(&self.session);
-        let name = self.session.branch_from(&from, "detour").ok()?;
-        self.bookmark = Some(here);
-        Some(name)
-    }
-
-    /// Deletes the detour after its statement has failed, and returns to the bookmark.
-    pub(crate) fn drop_detour(&mut self, name: &str) {
-        if let Some(bookmark) = self.bookmark.take() {
-            let _ = self.session.perform(&bookmark.statement());
-            let _ = self.session.delete_branch(name);
-        }
     }
 
     /// The headline and the description of the current step, for screen readers.

@@ -15,8 +15,8 @@ use super::LabState;
 use super::suggestions::repairs;
 use crate::web::action::UiAction;
 use crate::web::action::commands::commands;
-use quorarium_core::lesson::player::LessonPlayer;
 use quorarium_core::link::Link;
+use quorarium_core::playthrough::Playthrough;
 use quorarium_core::scenario::drawing::{PictureChoice, PictureKind};
 use quorarium_core::scenario::picture_parts::PicturePart;
 
@@ -101,13 +101,11 @@ pub(crate) struct Saving {
 }
 
 /// A lesson that handed its run to the lab, and that the reader can return to.
-#[derive(Clone)]
 pub struct FromLesson {
     /// The URL fragment of the lesson's part, including the `#`.
     pub address: String,
-    pub title: String,
-    /// The part's player, in the state that the reader left it in.
-    pub player: LessonPlayer,
+    /// The reader's place in that part.
+    pub playthrough: Playthrough,
 }
 
 /// Work that only the browser can do.

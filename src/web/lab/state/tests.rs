@@ -202,13 +202,13 @@ fn an_action_in_presenter_mode_starts_a_detour() {
     for lines in [2, 3] {
         lab.apply(UiAction::parse("do crash A").expect("an action"));
         assert_eq!((lab.run.shown.branches.len(), lab.run.step()), (lines, step + 1));
-        let bookmark = lab.run.bookmark.clone().expect("a place to come back to");
+        let bookmark = lab.playthrough.origin().cloned().expect("a place to come back to");
         lab.apply(UiAction::go_to(&bookmark));
         assert_eq!(
             (lab.run.step(), lab.run.shown.last_step, lab.run.shown.fingerprint),
             (step, last, before)
         );
-        assert_eq!(lab.run.bookmark, None);
+        assert!(!lab.playthrough.has_left());
     }
     let names: Vec<&str> = lab.run.shown.branches.iter().map(|line| &*line.name).collect();
     assert_eq!(names[1..], ["detour", "detour 2"]);
@@ -218,14 +218,14 @@ fn an_action_in_presenter_mode_starts_a_detour() {
 fn an_impossible_action_or_a_wait_starts_no_detour() {
     for action in ["do restart A", "do crash Z", "do run 5ms", "step"] {
         let lab = done(&["do run until leader != none", "present", action]);
-        assert_eq!((lab.run.shown.branches.len(), &lab.run.bookmark), (1, &None), "{action}");
+        assert_eq!((lab.run.shown.branches.len(), lab.playthrough.origin()), (1, None), "{action}");
     }
 }
 
 #[test]
 fn an_action_at_the_last_step_also_starts_a_detour() {
     let lab = done(&["do run until leader != none", "present", "do crash A", "step"]);
-    let bookmark = lab.run.bookmark.clone().expect("a place to come back to");
+    let bookmark = lab.playthrough.origin().cloned().expect("a place to come back to");
     let main = &lab.run.shown.branches[0];
     assert_eq!(
         (main.last_step, &*main.name),

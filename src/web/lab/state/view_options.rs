@@ -62,6 +62,8 @@ pub struct ViewOptions {
     pub is_presenting: bool,
     /// Whether the lab can be presented. The one on the start page cannot.
     pub can_present: bool,
+    /// Whether the screen is a phone's, where a panel lies over the text.
+    pub(super) is_narrow: bool,
 }
 
 impl ViewOptions {
@@ -89,6 +91,7 @@ impl ViewOptions {
             source_rule: None,
             is_presenting: false,
             can_present: true,
+            is_narrow: false,
         }
     }
 

@@ -102,7 +102,7 @@ fn after_render(state: &mut LabState) {
         && let Some(field) =
             browser::element(PROMPT).and_then(|it| it.dyn_into::<HtmlElement>().ok())
     {
-        state.console.wants_focus = false;
+        state.console.take_focus();
         let _ = field.focus();
         browser::scroll_to(".console");
     }

@@ -1,6 +1,5 @@
 //! Caches a lab's pictures together with their inputs, so that a picture is redrawn only when its inputs change.
 
-use super::authored;
 use super::client_history::{Band, Reveals};
 use super::pointer::Pointer;
 use super::roll_marks::RollMarks;
@@ -165,8 +164,8 @@ impl Drawing {
 
     /// Sets the picture that is drawn from now on.
     pub(crate) fn choose(&mut self, picture: PictureSpec, state: &mut LabState) {
-        authored::follow(self.chosen.kind, picture.kind, state);
-        self.is_history = authored::is_history(picture.kind, state);
+        state.follow_picture(self.chosen.kind, picture.kind);
+        self.is_history = state.is_history(picture.kind);
         self.chosen = picture;
     }
 

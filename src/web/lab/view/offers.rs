@@ -175,8 +175,8 @@ fn own_actions(state: &LabState, place: usize, node: &NodeScene) -> Vec<Act> {
             .usual_if(usual == Some(at), Control::Suggested);
 
         // A goal's hints name each timer, because the reader may need several.
-        let is_only_one = state.hands_on.is_in_turns && usual == Some(at);
-        acts.push(match state.hands_on.solution {
+        let is_only_one = state.offer.is_in_turns && usual == Some(at);
+        acts.push(match state.offer.solution {
             Some(_) if !is_only_one => fire,
             _ => fire.simply(tr!("Time out")),
         });

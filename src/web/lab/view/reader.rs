@@ -8,7 +8,7 @@ use crate::web::embed::mailbox::FrameCommand;
 use crate::web::icons;
 use crate::web::keys::Key;
 use crate::web::lab::state::LabState;
-use crate::web::lab::state::reader::cues::{Place, Words, position, subject, unbreakable};
+use crate::web::lab::state::reader::cues::{Words, position, subject, unbreakable};
 use crate::web::lab::state::reader::moves::{self, Command};
 use crate::web::widgets::icon::icon;
 use crate::web::widgets::map_links::to_lesson;
@@ -18,6 +18,7 @@ use quorarium_core::lesson::map;
 use quorarium_core::link::Source;
 use quorarium_core::picture::layouts::plain::mentions;
 use quorarium_core::picture::shown::contents::NodeMark;
+use quorarium_core::playthrough::story::Place;
 use quorarium_core::scenario::subject::Subject;
 use quorarium_core::site::reference_pages::{REFERENCE, ReferencePage};
 use quorarium_core::text::direction::is_right_to_left;
@@ -59,17 +60,18 @@ fn key_action(state: &LabState, key: &Key) -> Option<UiAction> {
     // The row of stops is a slider, but its keys would skip the answers to questions.
     let is_taken = key.shift || key.on.is_some() || (key.on_slider && options.panel.is_some());
     let is_forward = match key.name {
-        _ if options.sheet.is_some() || !state.is_reading() => return None,
+        _ if options.sheet.is_some() || state.playthrough.is_free() => return None,
         "PageDown" => true,
         "PageUp" => false,
         _ if is_taken => return None,
         "ArrowRight" => true,
         "ArrowLeft" => false,
-        " " if !key.on_button && !state.playback.is_playing => true,
+        " " if !key.on_button && !state.playback.is_playing && state.is_reading() => true,
         _ => return None,
     };
-    let place = Place::of(state);
-    let is_at_end = if is_forward { place.next() } else { place.previous() }.is_none();
+    let place = state.place();
+    let neighbor = if is_forward { place.next() } else { place.previous() };
+    let is_at_end = neighbor.is_none() && !state.playthrough.has_left();
     Some(match is_forward {
         // A slide deck around an embed goes on to its own next slide.
         _ if is_at_end && state.sharing.is_embedded && key.name != " " => {
@@ -82,12 +84,12 @@ fn key_action(state: &LabState, key: &Key) -> Option<UiAction> {
 
 /// The classes of the page.
 pub fn class(state: &LabState) -> &'static str {
-    let hides_counts = state.is_reading() && Place::of(state).hides_counts();
+    let hides_counts = state.is_reading() && state.place().hides_counts();
     if hides_counts { " has-story no-tally" } else { " has-story" }
 }
 
 fn words(state: &LabState) -> Html {
-    let place = Place::of(state);
+    let place = state.place();
     let words = Words::of_what_if(state).unwrap_or_else(|| Words::at(&place, state));
     html! { <div class="claim story-claim">{ caption(words, &place, state, false) }</div> }
 }
@@ -130,15 +132,18 @@ fn with_whole_terms(caption: &str, marks: &[NodeMark]) -> Html {
 /// The buttons of the bar, or the way back from the lab.
 fn controls(state: &LabState) -> Html {
     if !state.is_reading() {
-        let undo = state.excursion.has_moves().then(|| undo_button(Command::Undo.into()));
+        let undo = (state.playthrough.undoable() > 0).then(|| undo_button(Command::Back.into()));
         return html! { <>{ undo }{ way_back(Command::Return.into()) }</> };
     }
-    let place = Place::of(state);
-    let is_what_if = state.excursion.has_left();
-    let is_invitation = state.hands_on.invited.is_some() && !is_what_if;
-    let (label, next) = match (&state.hands_on.invited, place.next()) {
+    let place = state.place();
+    let is_what_if = state.playthrough.has_left();
+    let is_invitation = state.offer.invited.is_some() && !is_what_if;
+    let (label, next) = match (&state.offer.invited, place.next()) {
+        _ if state.what_if_words().is_some_and(|words| !words.is_final) => {
+            (tr!("Skip to the result").into(), Command::Next)
+        }
         _ if is_what_if => {
-            (html! { <>{ icon(icons::RETURN) }{ tr!("Back to the story") }</> }, Command::Return)
+            (html! { <>{ icon(icons::RETURN) }{ tr!("Back to the story") }</> }, Command::Next)
         }
         (Some(invited), _) => {
             (html! { <>{ icon(icon_of(&invited.action)) }{ &invited.label }</> }, Command::Next)
@@ -151,7 +156,7 @@ fn controls(state: &LabState) -> Html {
     html! {
         <div class="story-controls" role="group" aria-label={tr!("Story")}>
             <button type="button" class="btn go-back" aria-disabled={(place.previous().is_none() && !is_what_if).then_some("true")} data-do={Command::Back}>
-                { icon(icons::LEFT) }{ if state.excursion.has_moves() { tr!("Undo") } else { tr!("Back") } }
+                { icon(icons::LEFT) }{ if state.playthrough.undoable() > 0 { tr!("Undo") } else { tr!("Back") } }
             </button>
             <button type="button" class={classes!("btn", "pri", "go-on", is_invitation.then_some("invites"))} data-do={next}>{ label }</button>
             if state.reader.is_played { { play_button(state.playback.is_playing) } }

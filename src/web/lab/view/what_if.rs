@@ -1,7 +1,7 @@
 //! Draws what goes with the words of a what-if on every page: the time that has passed, Why? and Undo.
 
 use crate::web::icons;
-use crate::web::lab::state::excursion::what_if::WhatIfWords;
+use crate::web::lab::state::what_if::WhatIfWords;
 use crate::web::widgets::icon::icon;
 use quorarium_engine::translation::tr;
 use yew::prelude::*;

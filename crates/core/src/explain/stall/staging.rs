@@ -1,6 +1,7 @@
 //! Undoes an author's staging: the messages, timers and elections that a story moves by hand.
 
 use crate::session::Session;
+use crate::session::typed_line::READER;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::options::OptionSpec;
 use quorarium_engine::sim::world::World;
@@ -19,6 +20,15 @@ impl Session {
             statements.push(format!("set {} {}", option.name, option.default));
         }
         statements
+    }
+
+    /// Performs those statements.
+    pub fn unstage(&mut self) {
+        // The page downloads the parser later, so it is reached through its reader.
+        let read = |line: &String| (READER.get()?.read_line)(self, line, false).ok();
+        for statement in Vec::from_iter(self.unstaging().iter().filter_map(read).flatten()) {
+            let _ = self.perform(&statement);
+        }
     }
 
     /// The statement with which the oracle names a running node as the leader of all that it reaches, if there is an oracle.

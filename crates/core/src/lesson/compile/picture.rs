@@ -33,7 +33,7 @@ impl BlockReader<'_> {
         errors
             .extend(text.about.and_then(|subject| picture.show(&format!("about {subject}")).err()));
         match CountChoice::parse(&text.count) {
-            Ok(count) => picture.count = Some(count).filter(|_| !text.count.is_empty()),
+            Ok(count) => picture.count = (!text.count.is_empty()).then_some(count),
             Err(message) => errors.push(message),
         }
 

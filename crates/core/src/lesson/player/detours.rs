@@ -4,12 +4,17 @@ use super::super::prose::{Text, filled};
 use super::super::{Block, Slider};
 use super::{Headline, LessonPlayer, PlayError, ShownBlock, perform};
 use crate::session::Session;
+use crate::session::past::bookmark::BranchPoint;
 use crate::session::running::simulation::Simulation;
 
 impl LessonPlayer {
     /// The step at which the script waits, or from which the open goals are attempted.
     pub fn stop(&self) -> u64 {
         self.stop.at.step
+    }
+
+    pub(crate) fn stop_point(&self) -> &BranchPoint {
+        &self.stop
     }
 
     /// True if the run has gone on from the script's stop, or is on another branch. Looking at an earlier step does not count.

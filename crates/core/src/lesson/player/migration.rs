@@ -4,9 +4,9 @@
 
 use super::resuming::parse_point;
 use super::{LessonPlayer, Pending, ShownBlock};
-use crate::lesson::reading::Run;
 use crate::lesson::{Block, course};
 use crate::link::Query;
+use crate::playthrough::Run;
 use crate::session::running::simulation::Simulation;
 
 /// Records from a0462045 leave out the questions that the reader skipped, which matters where a rewritten part has several.

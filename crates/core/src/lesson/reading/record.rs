@@ -3,18 +3,19 @@
 //! A record names its passage by a digest of the words. Its index counts only while the script is the same, as after a change
 //! of language. If both fail, the state of the run decides.
 
-use super::{Answer, Reading, Run};
+use super::{Answer, Reading};
 use crate::lesson::Block;
 use crate::lesson::passage::{Kind, Passage};
 use crate::lesson::player::{LessonPlayer, Pending};
 use crate::lesson::prose::{Prose, Text, plain};
 use crate::link::Query;
+use crate::playthrough::Run;
 use crate::session::running::simulation::Simulation;
 use quorarium_engine::protocol::digest::Digest;
 
 impl Reading {
     /// What [`Reading::resume`] needs. It is empty as long as the reader has done nothing.
-    pub fn record(&self, run: &impl Run) -> Query {
+    pub fn record(&self, run: &impl Run, is_in_what_if: bool) -> Query {
         let has_begun =
             self.player.has_begun() || self.player.has_strayed(run) || !self.answers.is_empty();
         let mut record = match &self.attempt {
@@ -27,7 +28,7 @@ impl Reading {
         record.push("passage", &self.digest(&self.passage()).to_string());
         record.push("index", &self.at.to_string());
         self.record_questions(&mut record);
-        record.push("taken-over", &(self.is_in_what_if && self.attempt.is_none()).to_string());
+        record.push("taken-over", &(is_in_what_if && self.attempt.is_none()).to_string());
         record
     }
 
@@ -38,9 +39,10 @@ impl Reading {
             || self.player.goals().any(|(_, goal)| goal.hints > 0)
     }
 
-    /// Returns to the place in a record of any release. Returns `None`, and changes nothing, if the record has no place.
+    /// Returns to the place in a record of any release, and gives its run and whether that is a what-if. Returns `None`, and
+    /// changes nothing, if the record has no place.
     #[must_use]
-    pub fn resume<R: Run>(&mut self, record: &Query) -> Option<R> {
+    pub fn resume<R: Run>(&mut self, record: &Query) -> Option<(R, bool)> {
         let has_passage = ["passage", "caption"].iter().any(|name| record.get(name).is_some());
         if !has_passage && record.get("run").is_none() {
             return None;
@@ -84,17 +86,17 @@ impl Reading {
         let unasked = answered.filter(|block| !asked.blocks.contains(block));
         let index = unasked.and_then(|block| self.asking(block)).unwrap_or(index);
         if is_in_what_if {
-            (self.at, self.is_in_what_if) = (index, true);
+            self.at = index;
             self.show();
-            return Some(run);
+            return Some((run, true));
         }
 
         // Where that is quick, the script is played again, so that the stop has its movement.
-        if has_saved_run && R::CAN_GO_BACK && !self.is_own_run(index) {
+        if has_saved_run && R::REPLAYS_QUICKLY && !self.is_own_run(index) {
             self.put_aside_attempt(&run);
             (run, self.at) = (self.enter()?, 0);
         }
-        self.go_to(index, &mut run).or(Some(run))
+        Some((self.go_to(index, &mut run).unwrap_or(run), false))
     }
 
     /// Keeps the reader's own run, before another one replaces it.

@@ -70,10 +70,6 @@ impl Reading {
     /// The text of the experiment whose plot is on the stage. Anything that needs the cluster brings that back, and so does
     /// the next caption.
     pub fn plot(&self) -> Option<&str> {
-        if self.is_in_what_if {
-            return None;
-        }
-
         let keeps_picture = |passage: &Passage| {
             let is_caption = self.player.own_part().has_captions && self.has_headline(passage);
             matches!(passage.kind, Kind::Text | Kind::Item { .. }) && !is_caption

@@ -12,7 +12,7 @@ mod perform;
 pub mod presets;
 mod setup;
 pub mod swarm;
-mod what_if;
+pub(crate) mod what_if;
 mod wording;
 
 pub use lab::open_range;

@@ -2,11 +2,11 @@
 
 use crate::web::browser::location;
 use crate::web::lab::live::LiveLab;
-use crate::web::lab::state::reader::cues::Place;
 use crate::web::lab::state::reader::is_story;
 use crate::web::player::address::packed;
 use crate::web::present::story::for_audience;
 use quorarium_core::link::{Link, Query};
+use quorarium_core::playthrough::story::Place;
 use quorarium_engine::protocol::digest::Digest;
 use std::cell::OnceCell;
 use std::rc::Rc;

@@ -1,8 +1,9 @@
 //! What the speaker notes say about a lab.
 
 use crate::web::lab::state::LabState;
-use crate::web::lab::state::reader::cues::{Place, Words};
+use crate::web::lab::state::reader::cues::Words;
 use crate::web::present::notes::NotesUpdate;
+use quorarium_core::playthrough::story::Place;
 use quorarium_core::scenario::presets;
 use quorarium_engine::translation::{lookup, tr};
 

@@ -4,7 +4,7 @@ use super::audience;
 use crate::web::icons;
 use crate::web::lab::live::LiveLab;
 use crate::web::lab::state::LabState;
-use crate::web::lab::state::reader::cues::{Place, Words};
+use crate::web::lab::state::reader::cues::Words;
 use crate::web::lab::state::reader::moves;
 use crate::web::lab::view::acts::acts;
 use crate::web::lab::view::reader::{caption, lecture_summary, progress, way_back};
@@ -19,6 +19,7 @@ use crate::web::present::slide::{Layout, band, words};
 use crate::web::widgets::icon::icon;
 use crate::web::widgets::svg::image;
 use crate::web::widgets::transport::button;
+use quorarium_core::playthrough::story::Place;
 use quorarium_core::scene::consequences::LostWrite;
 use quorarium_engine::translation::{lookup, tr};
 use yew::prelude::*;
@@ -91,10 +92,10 @@ pub fn slide(lab: &LiveLab, extras: Extras, notes: NotesUpdate) -> Slide {
                 if state.is_lecturers_detour() {
                     <p class="exploring">
                         { way_back(Command::Return.into()) }
-                        if state.excursion.has_moves() { { undo_button(moves::Command::Undo.into()) } }
+                        if state.playthrough.undoable() > 0 { { undo_button(moves::Command::Back.into()) } }
                         <span>{ match state.shown_answer() {
                             Some(_) => tr!("Next returns to the story."),
-                            None => tr!("Next plays on, and Back returns to the story."),
+                            None => tr!("Next plays on, and Back undoes your move."),
                         } }</span>
                     </p>
                 } else if let Some(place) = extras.story {
@@ -127,7 +128,7 @@ fn small_picture(LiveLab { drawing, .. }: &LiveLab, is_asking: bool) -> Html {
 /// has one.
 pub fn step_words(state: &LabState) -> Html {
     if state.what_if_words().is_some() {
-        return story_words(state, &Place::of(state));
+        return story_words(state, &state.place());
     }
 
     if let Some(words) = failure_words(state) {

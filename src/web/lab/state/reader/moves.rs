@@ -1,12 +1,11 @@
 //! The reader's commands, and how the reader follows a run that has moved in some other way.
 
-use super::cues::{Cue, Place, Words};
+use super::cues::Words;
 use crate::web::action::commands::commands;
 use crate::web::action::{Commands, UiAction};
 use crate::web::lab::state::LabState;
 use quorarium_core::link::figure::RestingStop;
-use quorarium_core::session::past::bookmark::Bookmark;
-use quorarium_core::session::resolving::moves::InvitedMove;
+use quorarium_core::playthrough::Playthrough;
 use quorarium_engine::translation::tr;
 
 commands! {
@@ -25,8 +24,6 @@ commands! {
         /// Puts the lab's own controls in place of the story's.
         OpenInLab = "lab",
         Return = "return",
-        /// Takes back the last move of a what-if.
-        Undo = "undo",
     }
 }
 
@@ -40,7 +37,7 @@ pub fn apply(state: &mut LabState, action: UiAction) -> Option<UiAction> {
         run(state, Command::Next);
         return None;
     }
-    if let Some(line) = state.readers_line(&action).filter(|_| plays_what_ifs(state)) {
+    if let Some(line) = state.readers_line(&action).filter(|_| state.plays_what_ifs()) {
         state.try_out(line);
         return None;
     }
@@ -65,12 +62,6 @@ pub fn apply(state: &mut LabState, action: UiAction) -> Option<UiAction> {
     Some(action)
 }
 
-/// True if the reader's actions are played to their outcome. An embed that plays freely just goes on.
-fn plays_what_ifs(state: &LabState) -> bool {
-    let is_free_play = state.playback.is_playing && !state.playback.is_touring();
-    has_bubbles(state) && !is_free_play && state.hands_on.for_studio.is_none()
-}
-
 /// An embed has no lab to go to, and an author needs the inspector.
 fn has_bubbles(state: &LabState) -> bool {
     let is_in_story = state.is_reading() || (state.reader.is_on && state.sharing.is_embedded);
@@ -79,62 +70,51 @@ fn has_bubbles(state: &LabState) -> bool {
 }
 
 pub fn run(state: &mut LabState, command: Command) {
-    state.refusal.clear();
-    let place = Place::of(state);
-    let wanted = match command {
-        Command::Next if state.playback.is_replaying() => {
-            state.playback.end_replay(&mut state.run);
-            return state.pause();
-        }
-        Command::Back if state.excursion.has_moves() => return state.undo(),
-        Command::Next | Command::Back if state.excursion.has_left() => {
-            return run(state, Command::Return);
-        }
+    let is_about_cues = matches!(
+        command,
         Command::Cue(_) | Command::Stop(_) | Command::Replay | Command::TogglePlay
-            if state.excursion.has_left() =>
-        {
-            run(state, Command::Return);
-            return run(state, command);
+    );
+    if is_about_cues && state.playthrough.has_left() {
+        state.return_to_script();
+    }
+
+    state.refusal.clear();
+    let place = state.place();
+    match command {
+        Command::Next => state.go_on(),
+        Command::Back => state.go_back(),
+        Command::Return => state.return_to_script(),
+        Command::Stop(number) => {
+            let index = place.cues.iter().position(|cue| cue.number == number);
+            index.into_iter().for_each(|index| go_to_cue(state, index, false));
         }
-        Command::Next if state.hands_on.invited.is_some() => {
-            play_to(state, place.next());
-            return state.playback.show_move_at_once(&mut state.run);
+        Command::Cue(index) if index < place.cues.len() => {
+            go_to_cue(state, index, place.is_at_rest() && place.next() == Some(index));
         }
-        Command::Next => return play_to(state, place.next()),
-        Command::Back => place.previous(),
-        Command::Stop(number) => place.cues.iter().position(|cue| cue.number == number),
+        Command::Cue(_) => {}
         Command::Replay if place.cues.len() == 1 => {
             state.apply(UiAction::Seek(0));
-            return play_to(state, Some(0));
+            go_to_cue(state, 0, true);
         }
-        Command::Replay => return run(state, Command::Stop(1)),
-        Command::Cue(index) if place.is_at_rest() && place.next() == Some(index) => {
-            return play_to(state, Some(index));
-        }
-        Command::Cue(index) => Some(index).filter(|it| *it < place.cues.len()),
-        Command::TogglePlay if state.playback.is_playing => return state.pause(),
+        Command::Replay => run(state, Command::Stop(1)),
+        Command::TogglePlay if state.playback.is_playing => state.pause(),
         Command::TogglePlay => {
             if place.next().is_none() {
                 run(state, Command::Stop(1));
             }
             state.playback.end_replay(&mut state.run);
-            return state.playback.start_tour(&mut state.run);
+            state.playback.start_tour(&mut state.run);
         }
         Command::OpenInLab => {
             state.playback.leave_replay(&mut state.run);
-            return state.open_in_lab();
+            state.open_in_lab();
         }
-        Command::Return => return state.go_back(),
-        Command::Undo => return state.undo(),
-    };
-    if let Some(index) = wanted {
-        show_cue(state, index);
     }
 }
 
 /// Moves a story that has just been opened to the stop that its author chose.
 pub fn rest_at(state: &mut LabState, stop: RestingStop) {
-    let cues = Place::of(state).cues;
+    let cues = state.place().cues;
     let Some(last) = cues.len().checked_sub(1).filter(|_| state.reader.is_on()) else { return };
 
     let index = match stop {
@@ -143,7 +123,7 @@ pub fn rest_at(state: &mut LabState, stop: RestingStop) {
         }
         _ => Ok(last),
     };
-    show_cue(state, index.unwrap_or(last));
+    go_to_cue(state, index.unwrap_or(last), false);
 
     if let Err(number) = index {
         let missed = tr!("This story has no stop {number}. Showing its last stop instead.", number);
@@ -154,63 +134,31 @@ pub fn rest_at(state: &mut LabState, stop: RestingStop) {
 /// The number of the stop that is shown, if its step alone would lead to an earlier one.
 pub fn later_stop(state: &LabState) -> Option<usize> {
     let is_told = state.reader.is_on() || state.view_options.is_presenting;
-    let place = is_told.then(|| Place::of(state))?;
+    let place = is_told.then(|| state.place())?;
     let first = place.cues.get(place.index_at(state.run.step()))?;
     Some(place.cue()?.number).filter(|number| *number != first.number)
 }
 
 /// Chooses among the stops at the present step.
 pub fn prefer_stop(state: &mut LabState, stop: RestingStop) {
-    let (cues, step) = (Place::of(state).cues, state.run.step());
+    let (cues, step) = (state.place().cues, state.run.step());
     let found =
         cues.iter().position(|cue| stop == RestingStop::Numbered(cue.number) && cue.step == step);
-    state.reader.at = found.unwrap_or(state.reader.at);
+    found.into_iter().for_each(|index| state.playthrough.choose_cue(index));
 }
 
 /// Restores the what-if of a story that has just been opened, and the stop at which it began.
 pub fn resume_what_if(state: &mut LabState, record: &str) {
     state.resume_what_if(record);
-    if let Some(step) = state.excursion.origin().map(|origin| origin.step) {
+    if let Some(step) = state.playthrough.origin().map(|origin| origin.step) {
         let passed =
-            Place::of(state).cues.iter().rposition(|cue| cue.is_on_the_way && cue.step <= step);
-        state.reader.at = passed.unwrap_or_default();
+            state.place().cues.iter().rposition(|cue| cue.is_on_the_way && cue.step <= step);
+        state.playthrough.choose_cue(passed.unwrap_or_default());
     }
 }
 
-fn show_cue(state: &mut LabState, index: usize) {
-    let Cue { step, branch: (branch, _), .. } = Place::of(state).cues.swap_remove(index);
-    let place = Bookmark { branch: branch.to_string(), step };
-    go_to(state, place);
-    state.reader.at = index;
-}
-
-fn go_to(state: &mut LabState, place: Bookmark) {
-    let is_near = place.branch == state.run.shown.branch();
-    state.apply(if is_near { UiAction::Seek(place.step) } else { UiAction::go_to(&place) });
-}
-
-/// Plays up to a cue, or without one to the end of the run. A cue on another branch is played from where the story left that branch.
-fn play_to(state: &mut LabState, index: Option<usize>) {
-    let (mut from, mut to) = (state.run.place(), state.run.shown.last_step);
-    if let Some(index) = index {
-        let Cue { step, branch: (branch, start), is_on_the_way, .. } =
-            Place::of(state).cues.swap_remove(index);
-        to = step;
-        if branch != from.branch {
-            from = Bookmark {
-                branch: branch.to_string(),
-                step: if is_on_the_way { from.step.min(to) } else { start },
-            };
-            go_to(state, from.clone());
-        }
-        state.reader.at = index;
-    }
-    if to > from.step {
-        state.run.session_mut().seek(to);
-        state.playback.replay_story(&mut state.run, from.step);
-    } else {
-        state.pause();
-    }
+fn go_to_cue(state: &mut LabState, index: usize, is_played: bool) {
+    state.steer(|playthrough, run| playthrough.go_to_cue(index, is_played, run));
 }
 
 /// Brings the reader up to date. It is called after every change.
@@ -223,54 +171,42 @@ pub fn follow(state: &mut LabState) {
         state.playback.narration = outcome.unwrap_or_default();
     }
     state.hands_on.has_bubbles = has_bubbles(state);
-    state.hands_on.invited = invited_move(state);
-}
 
-/// The move that the last caption of the present step hands to the reader.
-fn invited_move(state: &LabState) -> Option<InvitedMove> {
     let is_told = state.is_reading() || state.view_options.is_presenting;
-    let place = is_told.then(|| Place::of(state))?;
-    let is_last = place.next().is_none_or(|next| place.cues[next].step != state.run.step());
-    (place.is_at_cue && is_last).then(|| state.run.session().invited_move())?
+    let is_at_cue = is_told && state.place().is_at_cue;
+    state.offer.invited =
+        if is_at_cue { state.playthrough.offer(state.run.session()).invited } else { None };
 }
 
 fn follow_run(state: &mut LabState) {
-    let is_presenting = state.view_options.is_presenting;
+    state.follow_presenter();
     state.playback.hides_captions = false;
+    let is_presenting = state.view_options.is_presenting;
     if !state.reader.is_on && !is_presenting {
-        return state.reader.first_branch.clear();
+        // A lab without a story has nothing to return to, and its next presentation begins on the branch that it is on then.
+        return state.playthrough = Playthrough::default();
     }
 
     // A run that has left the story in any other way than by a what-if, as in a link, needs the lab's controls.
-    if state.has_departed() && !is_presenting && !state.excursion.is_what_if() {
+    if state.has_departed() && !is_presenting && !state.playthrough.is_what_if() {
         state.open_in_lab();
     }
-    if state.has_departed() || state.excursion.has_left() {
+    if state.has_departed() || state.playthrough.has_left() {
         return;
     }
 
-    let LabState { reader, run, .. } = state;
-    // A branch that is not part of the story tells its own.
-    let (story, branch) = (run.session().story(&reader.first_branch), run.shown.branch());
-    if reader.first_branch.is_empty() || story.iter().all(|it| it.branch != branch) {
-        reader.first_branch = branch.to_string();
-    }
-    let (place, step) = (Place::of(state), state.run.step());
     let is_heading_there = state.playback.is_replaying() && !state.playback.is_touring();
-    let is_kept = place
-        .cues
-        .get(state.reader.at)
-        .is_some_and(|cue| cue.is_on_the_way && (cue.step == step || is_heading_there));
-    let (is_story, at) =
-        (!place.cues.is_empty(), if is_kept { state.reader.at } else { place.index_at(step) });
-    (state.reader.is_on, state.reader.at) = (state.reader.is_on && is_story, at);
-    state.playback.hides_captions = Place::of(state).hides_counts();
+    state.playthrough.follow_story(state.run.session(), is_heading_there);
+    let place = state.place();
+    let (is_story, hides_counts) = (!place.cues.is_empty(), place.hides_counts());
+    state.reader.is_on &= is_story;
+    state.playback.hides_captions = hides_counts;
     announce(state);
 }
 
 /// Gives screen readers the author's words instead of the description of the step, which could answer a question.
 fn announce(state: &mut LabState) {
-    let place = Place::of(state);
+    let place = state.place();
     if place.is_at_cue {
         let (Words { headline, detail, .. }, (number, count)) =
             (Words::at(&place, state), place.count());

@@ -1,6 +1,6 @@
 //! Reading a story: from its link to its last stop, with questions, other endings and detours.
 
-use super::cues::{Place, Words, position, subject, unbreakable};
+use super::cues::{Words, position, subject, unbreakable};
 use super::moves::{self, Command};
 use crate::web::action::UiAction;
 use crate::web::lab::state::sharing::ScenarioText;
@@ -46,7 +46,7 @@ fn story() -> LabState {
 
 fn send(lab: &mut LabState, action: impl Into<UiAction>) {
     moves::apply(lab, action.into()).into_iter().for_each(|action| lab.apply(action));
-    if lab.excursion.awaits_outcome() {
+    if lab.playthrough.awaits_outcome() {
         lab.play_what_if();
     }
     moves::follow(lab);
@@ -66,11 +66,11 @@ fn play_on(lab: &mut LabState) -> Vec<Words> {
 }
 
 fn words(lab: &LabState) -> Words {
-    Words::at(&Place::of(lab), lab)
+    Words::at(&lab.place(), lab)
 }
 
 fn shown(lab: &LabState) -> String {
-    let (number, count) = Place::of(lab).count();
+    let (number, count) = lab.place().count();
     format!("{number}/{count} {}", words(lab).headline)
 }
 
@@ -129,22 +129,22 @@ fn generated_text_is_off_unless_the_author_turns_it_on() {
     send(&mut lab, Command::Stop(2));
     assert!(words(&lab).detail.starts_with(&lab.run.shown.explanation.as_ref().unwrap().says));
     send(&mut lab, Command::Stop(3));
-    assert!(Place::of(&lab).is_asking() && words(&lab).detail.is_empty());
-    assert_eq!(Place::of(&lab).cue().unwrap().asides, ["Wait."]);
+    assert!(lab.place().is_asking() && words(&lab).detail.is_empty());
+    assert_eq!(lab.place().cue().unwrap().asides, ["Wait."]);
     assert_eq!(lab.spoken().trim_end(), "Stop 3 of 5. Is x committed?");
     send(&mut lab, Command::Next);
-    assert_eq!((Place::of(&lab).is_asking(), &*words(&lab).lead_in), (false, "Is x committed?"));
+    assert_eq!((lab.place().is_asking(), &*words(&lab).lead_in), (false, "Is x committed?"));
 }
 
 #[test]
 fn counts_are_hidden_from_the_way_to_a_question_until_its_answer() {
     let mut lab = story();
     send(&mut lab, Command::Stop(2));
-    assert!(!Place::of(&lab).hides_counts());
+    assert!(!lab.place().hides_counts());
     for (is_replaying, is_hidden) in [(true, true), (false, true), (false, false)] {
         send(&mut lab, Command::Next);
         assert_eq!(
-            (lab.playback.is_replaying(), Place::of(&lab).hides_counts()),
+            (lab.playback.is_replaying(), lab.place().hides_counts()),
             (is_replaying, is_hidden)
         );
     }
@@ -198,10 +198,10 @@ fn the_invited_move_continues_the_story_and_another_one_is_a_what_if() {
     let mut lab = opened(ScenarioText::Packed(text), Link::default());
     lab.playback.reduced_motion = true;
     send(&mut lab, Command::Stop(2));
-    assert_eq!(lab.hands_on.invited.as_ref().unwrap().label, "Cut off A");
+    assert_eq!(lab.offer.invited.as_ref().unwrap().label, "Cut off A");
 
     send(&mut lab, UiAction::Statement("isolate B".to_string()));
-    assert!(lab.excursion.is_what_if() && lab.hands_on.invited.is_none());
+    assert!(lab.playthrough.is_what_if() && lab.offer.invited.is_none());
     send(&mut lab, Command::Next);
     send(&mut lab, UiAction::Statement("partition B C | A".to_string()));
     assert_eq!((&*shown(&lab), lab.run.shown.branch()), (CUES[2], "main"));
@@ -298,7 +298,7 @@ fn a_story_goes_on_to_its_other_ending_and_comes_back() {
     let mut lab = opened(ScenarioText::Packed(text.to_string()), Link::default());
     send(&mut lab, Command::Stop(3));
     send(&mut lab, Command::Next);
-    assert_eq!((lab.run.step(), Place::of(&lab).count()), (4, (3, 4)), "it plays from the fork");
+    assert_eq!((lab.run.step(), lab.place().count()), (4, (3, 4)), "it plays from the fork");
     assert_eq!(words(&lab).lead_in, "Rewinding to another ending");
     send(&mut lab, Command::Next);
     assert_eq!((&*shown(&lab), lab.run.shown.branch()), ("4/4 Four", "other"));
@@ -363,11 +363,11 @@ fn a_deck_goes_to_any_cue_even_from_a_detour() {
     assert_eq!((position(&lab), lab.playback.is_replaying()), ((1, 7), true));
 
     send(&mut lab, Command::Cue(3));
-    assert_eq!(Place::of(&lab).cue().unwrap().caption, "No.");
+    assert_eq!(lab.place().cue().unwrap().caption, "No.");
 
     send(&mut lab, UiAction::Statement("crash B".to_string()));
     send(&mut lab, Command::Cue(2));
-    assert_eq!(Place::of(&lab).cue().unwrap().caption, "Is x committed?");
+    assert_eq!(lab.place().cue().unwrap().caption, "Is x committed?");
 }
 
 #[test]
@@ -380,15 +380,15 @@ fn a_deck_reaches_another_ending_during_a_replay() {
 
     send(&mut lab, Command::Cue(7));
     assert_ne!(lab.run.place().branch, first_ending);
-    assert!(Place::of(&lab).is_at_cue);
+    assert!(lab.place().is_at_cue);
 }
 
 #[test]
 fn a_deck_that_starts_between_two_cues_has_the_later_one_ahead() {
     let mut lab = story();
-    let before = Place::of(&lab).cues[1].step - 1;
+    let before = lab.place().cues[1].step - 1;
     send(&mut lab, UiAction::Seek(before));
-    assert!(!Place::of(&lab).is_at_cue);
+    assert!(!lab.place().is_at_cue);
     assert_eq!(position(&lab).0, 0);
 }
 

@@ -1,7 +1,6 @@
 //! Builds the link that takes another reader to the current state.
 
 use crate::web::lab::state::LabState;
-use crate::web::lab::state::excursion::Excursion;
 use crate::web::lab::state::story::StoryTab;
 use quorarium_core::link::ready::KUBERNETES;
 use quorarium_core::link::{Link, Query, View};
@@ -45,7 +44,6 @@ impl Address {
     }
 
     /// Makes the next URL replace the current entry of the browser's history, even if it points to another branch.
-    #[cfg(any(test, target_arch = "wasm32"))]
     pub(crate) fn stay_in_entry(&mut self) {
         self.branch = None;
     }
@@ -80,9 +78,29 @@ impl LabState {
         let options = &self.view_options;
         let (branch, view) =
             (shown.branch().to_string(), (options.view, options.shows_history, options.picture));
-        let story = (options.story, self.reader.cue(), self.is_story_in_lab());
+        let story = (options.story, self.playthrough.cue(), self.is_story_in_lab());
         let question = self.ask.address.clone();
         (branch, self.run.step(), shown.last_step, shown.fingerprint, view, story, question)
+    }
+
+    /// Records the address of the current position, or why there is none, and what a link to it leaves out.
+    pub(crate) fn set_address(
+        &mut self,
+        text: Result<String, &'static str>,
+        shortcoming: Option<&'static str>,
+    ) {
+        (self.sharing.address.text, self.sharing.address.shortcoming) = (Some(text), shortcoming);
+    }
+
+    /// Records that the address bar shows the current branch, and which text was saved for it.
+    pub(crate) fn record_entry(&mut self, saved: Option<String>) {
+        self.enter_branch();
+        saved.into_iter().for_each(|text| self.sharing.saving.text = text);
+    }
+
+    /// True once after each edit.
+    pub(crate) fn take_unsaved_edit(&mut self) -> bool {
+        std::mem::take(&mut self.sharing.saving.is_due)
     }
 
     /// Records that the URL already matches the current position, because the run was opened from that URL.
@@ -138,7 +156,7 @@ impl LabState {
         }
 
         // A reload keeps the Story panel and a what-if, but a link is for the story's readers.
-        let mut local = self.record_what_if();
+        let mut local = self.playthrough.record_what_if();
         self.view_options.story.iter().for_each(|tab| local.push("story", tab.name()));
         if self.is_story_in_lab() {
             local.push(Self::IN_LAB, "1");
@@ -151,7 +169,7 @@ impl LabState {
 
     /// True if the reader has asked for the lab's controls. A run that has left its story gets them anyway.
     fn is_story_in_lab(&self) -> bool {
-        self.reader.is_on() && matches!(self.excursion, Excursion::InLab(_)) && !self.has_departed()
+        self.reader.is_on() && self.playthrough.is_free() && !self.has_departed()
     }
 
     /// True if the address has a question of "Can this happen?".

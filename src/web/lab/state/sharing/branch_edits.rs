@@ -72,8 +72,7 @@ impl LabState {
     /// Puts a branch's new name into the run's text, and wherever else the lab remembers it.
     fn follow_rename(&mut self, old: &str, new: &str) {
         self.run.follow_rename(old, new);
-        self.reader.follow_rename(old, new);
-        self.excursion.follow_rename(old, new);
+        self.playthrough.follow_rename(old, new);
         if self.sharing.story_branch == old {
             self.sharing.story_branch = new.to_string();
         }

@@ -2,7 +2,7 @@
 
 use super::LabState;
 use crate::web::crash::{self, Notes};
-use crate::web::lab::state::reader::{self, StoryReader};
+use crate::web::lab::state::reader::{self};
 use quorarium_core::catalog::find_protocol;
 use quorarium_core::link::{Link, Source, TEXT_MAX, quotable};
 use quorarium_core::scenario::diagnostic::{Diagnostic, ErrorKind};
@@ -197,6 +197,34 @@ impl LabState {
         crash::note(Notes { scenario: self.run.session().to_scenario(), action: String::new() });
     }
 
+    /// Marks the lab as busy until a text has opened or failed to.
+    pub(crate) fn begin_opening(&mut self) {
+        self.sharing.is_opening = true;
+    }
+
+    /// Takes this link for the one to open, in place of any that is still being downloaded.
+    pub(crate) fn follow_link(&mut self, link: Link) {
+        self.sharing.is_opening |= link.source.is_some();
+        self.sharing.followed = Some(link);
+    }
+
+    /// Offers the way back to the page at this address.
+    pub(crate) fn come_from(&mut self, address: String) {
+        self.sharing.from = Some(address);
+    }
+
+    /// Shows a run that the page has made itself, and says where it stands.
+    pub(crate) fn open_run(&mut self, session: Session) {
+        self.replace(session);
+        (self.playback.narration, self.view_options.panel) = (self.run.sentence(), None);
+        self.refusal.clear();
+    }
+
+    /// Closes "Check a history", and keeps its text.
+    pub(crate) fn close_history(&mut self, text: String) {
+        (self.ask.history, self.ask.shows_history) = (Some(text), false);
+    }
+
     /// Opens "Check a history" with this text. The current run is kept.
     pub(crate) fn check_history(&mut self, text: &str) {
         self.pause();
@@ -222,7 +250,7 @@ impl LabState {
         self.sharing.story_branch.clone_from(&own_branch);
         link.left.into_iter().for_each(|step| self.run.end_scenario_at(step));
         if self.view_options.story.is_none() && reader::is_story(self.run.session()) {
-            self.reader = StoryReader::reading(own_branch);
+            self.begin_story(&own_branch, true);
         }
         self.story.bad_file.take();
         self.playback.narration = self.run.sentence();

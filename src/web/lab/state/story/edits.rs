@@ -4,7 +4,7 @@ use super::StoryTab;
 use crate::web::action::commands::commands;
 use crate::web::action::{Commands, UiAction};
 use crate::web::lab::state::LabState;
-use crate::web::lab::state::reader::{self, StoryReader};
+use crate::web::lab::state::reader::{self};
 use crate::web::lab::state::sharing::{LabTask, Origin, ScenarioText};
 use quorarium_core::link::Link;
 use quorarium_core::scenario::section;
@@ -213,16 +213,16 @@ impl LabState {
             Command::ForgetFile => self.story.bad_file = None,
             Command::Present => {
                 self.view_options.toggle_presenting();
-                self.go_to_start(StoryReader::presenting(self.sharing.story_branch.clone()));
+                self.go_to_start(false);
             }
             Command::Read => {
                 self.view_options.story = None;
-                self.go_to_start(StoryReader::reading(self.sharing.story_branch.clone()));
+                self.go_to_start(true);
             }
         }
     }
 
-    fn go_to_start(&mut self, reader: StoryReader) {
+    fn go_to_start(&mut self, is_read: bool) {
         if let Some(first) = self.listed_stops().first().map(StoryStop::place)
             && first.branch != self.run.shown.branch()
         {
@@ -231,7 +231,7 @@ impl LabState {
 
         let start = reader::start(self.run.session(), self.view_options.is_presenting);
         self.apply(UiAction::Seek(start.unwrap_or_default()));
-        self.reader = reader;
+        self.begin_story(&self.sharing.story_branch.clone(), is_read);
     }
 
     fn add_stop(&mut self) {
@@ -303,9 +303,7 @@ impl LabState {
 
         let written = written(&session, &text);
         go_near(&mut session, &place);
-        let bookmark = self.run.bookmark.take();
         self.swap_session(session);
-        self.run.bookmark = bookmark;
         self.set_origin(self.file_name(), written);
     }
 

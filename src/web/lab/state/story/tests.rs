@@ -3,7 +3,6 @@
 use super::StoryTab;
 use super::edits::{Command, update};
 use crate::web::action::UiAction;
-use crate::web::lab::state::reader::cues::Place;
 use crate::web::lab::state::reader::moves;
 use crate::web::lab::state::sharing::{LabTask, ScenarioText};
 use crate::web::lab::state::{LabState, open_session};
@@ -337,7 +336,7 @@ fn read_through(lab: &mut LabState) -> Vec<String> {
     moves::run(lab, moves::Command::Stop(1));
     loop {
         moves::follow(lab);
-        let place = Place::of(lab);
+        let place = lab.place();
         seen.push(place.cue().expect("the run is at a stop").caption.to_string());
         if place.next().is_none() {
             return seen;

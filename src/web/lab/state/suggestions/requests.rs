@@ -84,7 +84,7 @@ pub fn choices(state: &LabState) -> Vec<Suggestion> {
     let (command, (verb, is_read)) = (state.next_command(), verb(state));
     let request = |node: NodeId| {
         let name = &scene.nodes[node.index()].name;
-        let client = state.hands_on.writer.clone().unwrap_or_else(|| free_client(scene, node));
+        let client = state.offer.writer.clone().unwrap_or_else(|| free_client(scene, node));
         let action = format!("do request {command} to {name} as {client}");
         Suggestion::new(icon(is_read), verb, target(state, name), action)
     };
@@ -103,7 +103,7 @@ fn icon(is_read: bool) -> &'static str {
 
 /// The words after the verb, for a request to the nodes with these names.
 fn target(state: &LabState, name: &str) -> String {
-    let needed = state.asked_for.as_deref().filter(|_| !state.is_example);
+    let needed = state.offer.asked_for.as_deref().filter(|_| !state.offer.is_example);
     match needed.map(|asked| (asked, asked.strip_prefix("get "))) {
         Some((_, Some(key))) => tr!("{key} from {name}", key, name),
         Some((asked, None)) => tr!("{command} at {name}", command = written(asked), name),
@@ -173,5 +173,5 @@ pub fn next_proposal(state: &LabState) -> (usize, String) {
     let asked = state.view_options.request_to.filter(|place| proposers.contains(place));
     let proposer = asked.or_else(|| proposers.into_iter().min_by_key(age)).unwrap_or_default();
     let value = ["X", "Y", "Z", "W", "V", "U", "T", "S", "R"][proposer % 9];
-    (proposer, state.asked_for.clone().unwrap_or_else(|| value.to_string()))
+    (proposer, state.offer.asked_for.clone().unwrap_or_else(|| value.to_string()))
 }

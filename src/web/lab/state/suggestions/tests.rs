@@ -115,23 +115,23 @@ fn a_lesson_offers_a_lock_only_if_it_is_about_locks() {
     let mut lab = lab("cluster zookeeper 3; ELECT");
     assert_eq!((&*extra(&lab), &*labels(&lab)[0]), ("", "Console or use a lock"));
     assert_eq!(label(&suggestions(&lab, true)[1]), "Console commands");
-    lab.asked_for = Some("recipe lock /lock".to_string());
+    lab.offer.asked_for = Some("recipe lock /lock".to_string());
     assert_eq!(extra(&lab), "Request lock for c1");
 }
 
 #[test]
 fn the_write_button_names_a_command_only_if_a_goal_needs_it() {
     let mut lab = lab(RAFT);
-    lab.asked_for = Some("seat=ann".to_string());
+    lab.offer.asked_for = Some("seat=ann".to_string());
     assert_eq!(labels(&lab)[0], "Write seat←ann at B");
-    lab.is_example = true;
+    lab.offer.is_example = true;
     assert_eq!(labels(&lab)[0], "Write at B");
 }
 
 #[test]
 fn a_read_can_go_to_the_selected_node() {
     let mut lab = lab(RAFT);
-    lab.asked_for = Some("get x".to_string());
+    lab.offer.asked_for = Some("get x".to_string());
     act(&mut lab, "select node-0");
     assert_eq!(labels(&lab)[0], "Read x from A or B");
     assert_eq!(

@@ -36,10 +36,7 @@ pub fn button(lab: &Handle<LiveLab>) -> Html {
 
 fn view(text: &str, lab: &Handle<LiveLab>) -> Html {
     // The lab keeps the text too, because the browser's storage may be blocked.
-    let close = lab.callback(|lab, text| {
-        lab.state.ask.history = Some(text);
-        lab.state.ask.shows_history = false;
-    });
+    let close = lab.callback(|lab, text| lab.state.close_history(text));
     html! { <Dialog text={text.to_string()} {close} /> }
 }
 

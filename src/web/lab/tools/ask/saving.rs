@@ -3,7 +3,6 @@
 use super::job::{self, Searching};
 use crate::web::lab::live::LiveLab;
 use crate::web::lab::live::links::save_edit;
-use crate::web::lab::state::ask::commands::Command;
 use crate::web::storage::saved_work;
 use quorarium_core::link::Query;
 use quorarium_core::tools::can_this_happen::grid::Grid;
@@ -11,16 +10,11 @@ use quorarium_core::tools::can_this_happen::grid::Grid;
 /// Updates the panel. It begins with the protocol's saved question, and saves every change.
 pub fn update(lab: &mut LiveLab, searching: &mut Option<Searching>) {
     let form = format!("question/{}", lab.state.run.session().protocol());
-    let ask = &mut lab.state.ask;
-    if !std::mem::replace(&mut ask.is_resumed, true) {
-        ask.queue.insert(0, Command::Resume(saved_work().form(&form)).to_string());
-    }
-
+    lab.state.ask.resume_once(|| saved_work().form(&form));
     job::update(lab, searching);
 
-    let ask = &mut lab.state.ask;
-    if std::mem::take(&mut ask.is_unsaved) {
-        saved_work().save_form(&form, &ask.draft.record(&ask.topics).to_string());
+    if let Some(record) = lab.state.ask.take_unsaved() {
+        saved_work().save_form(&form, &record);
     }
     save_edit(&mut lab.state, &lab.handle);
 }

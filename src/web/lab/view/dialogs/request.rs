@@ -72,7 +72,9 @@ fn proposal(state: &LabState, proposers: &[String]) -> Html {
     let proposer = &state.run.shown.scene.nodes[proposer].name;
 
     // A goal's check knows only its own values, however the picture spells them.
-    let values = BTreeSet::from_iter(&state.hands_on.values);
+    let reading = state.playthrough.reading().filter(|_| state.playthrough.is_at_goal());
+    let own = reading.map(|reading| reading.player.values()).unwrap_or_default();
+    let values = BTreeSet::from_iter(&own);
     html! {
         <>
             <form data-do="do propose {proposer} {value}">

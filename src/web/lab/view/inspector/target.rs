@@ -36,7 +36,7 @@ pub fn target_panel(state: &LabState) -> Html {
     };
     // Buttons are keyed by position, so that a button keeps the focus when its action changes.
     let buttons = |acts: Vec<Act>| {
-        let is_permitted = |act: &Act| state.hands_on.permits(act.action.trim_prefix("do "));
+        let is_permitted = |act: &Act| state.offer.permits(act.action.trim_prefix("do "));
         let acts = acts.into_iter().filter(|act| !state.is_recording() && is_permitted(act));
         let acts = acts.enumerate();
         html! {
@@ -93,7 +93,7 @@ fn of_node(state: &LabState, place: usize, node: &NodeScene) -> Menu {
     let variables = Variables { place, node: node.clone(), before, step: state.run.step(), names };
     let rest = html! {
         <>
-            if !state.is_recording() && state.hands_on.permits("set") {
+            if !state.is_recording() && state.offer.permits("set") {
                 <label class="rate">
                     <span>{ tr!("Clock speed") }</span><output class="mono">{ format!("{rate}×") }</output>
                     <input type="range" min="0.1" max="3" step="0.1" value={rate.to_string()}

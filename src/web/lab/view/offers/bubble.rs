@@ -4,12 +4,13 @@ use super::{Act, act};
 use crate::web::action::UiAction;
 use crate::web::icons;
 use crate::web::lab::state::LabState;
-use crate::web::lab::state::hands_on::kind;
+use quorarium_core::explain::stall::Wording;
 use quorarium_core::explain::stall::Writer;
 use quorarium_core::lesson::Control;
 use quorarium_core::picture::parts::node::role_name;
 use quorarium_core::picture::parts::target::Target;
 use quorarium_core::picture::spec::PictureSpec;
+use quorarium_core::playthrough::kind;
 use quorarium_core::scenario::picture_parts::PicturePart;
 use quorarium_core::scene::NodeScene;
 use quorarium_core::session::resolving::moves::Move;
@@ -74,23 +75,26 @@ fn describe(node: &NodeScene, picture: &PictureSpec) -> String {
 
 /// The usual actions that the goal does not withhold, and those of the kinds that its solution has.
 pub fn acts(state: &LabState, picture: &PictureSpec, target: Target) -> Vec<Act> {
-    let hands_on = &state.hands_on;
+    let offer = &state.offer;
     let is_server = matches!(target, Target::Node(place) if state.run.node(place).is_some_and(|node| node.program.is_none()));
     let is_terminal = state.run.shown.scene.kubectl().map(Target::Node) == Some(target);
 
     let is_allowed =
-        |act: &Act| act.usual.is_some_and(|control| !hands_on.withheld.contains(&control));
+        |act: &Act| act.usual.is_some_and(|control| !offer.withheld.contains(&control));
     let election = election(state, target);
     let has_oracle = election.is_some();
     let is_offered = |act: &Act| match kind(act.action.trim_start_matches("do ")) {
-        "timeout" if hands_on.is_in_turns => {
+        "timeout" if offer.is_in_turns => {
             (act.usual.is_some() && !has_oracle) || is_timer_of_solution(state, act)
         }
-        "timeout" if hands_on.hides_timers => false,
+        // A lesson in everyday words may not have introduced the timers yet.
+        "timeout" if offer.wording == Wording::Everyday && !picture.shows(PicturePart::Timers) => {
+            false
+        }
         // A server has a request that needs no typing.
         "request" if is_server => false,
         own if is_terminal && own != "request" => false,
-        own => is_allowed(act) || hands_on.solution.iter().flatten().any(|line| kind(line) == own),
+        own => is_allowed(act) || offer.solution.iter().flatten().any(|line| kind(line) == own),
     };
 
     let (mut acts, more) = super::of(state, target).unwrap_or_default();
@@ -119,7 +123,7 @@ pub fn acts(state: &LabState, picture: &PictureSpec, target: Target) -> Vec<Act>
 /// In turns, the reader plays the part of a protocol's oracle.
 fn election(state: &LabState, target: Target) -> Option<Act> {
     let Target::Node(place) = target else { return None };
-    state.run.node(place).filter(|_| state.hands_on.is_in_turns)?;
+    state.run.node(place).filter(|_| state.offer.is_in_turns)?;
     let statement = state.run.session().oracles_choice(NodeId(place as u8))?;
     Some(act(icons::BOLT, tr!("Elect"), None, statement))
 }
@@ -128,7 +132,7 @@ fn election(state: &LabState, target: Target) -> Option<Act> {
 fn is_timer_of_solution(state: &LabState, act: &Act) -> bool {
     let words = Vec::from_iter(act.action.split(' '));
     let ["do", "timeout", node, timer] = words[..] else { return false };
-    state.hands_on.solution.iter().flatten().any(|line| {
+    state.offer.solution.iter().flatten().any(|line| {
         match Vec::from_iter(line.split_whitespace())[..] {
             ["timeout", own] => own == node && timer != "heartbeat",
             ["timeout", _, own] | [own @ "heartbeat", _] => own == timer,
@@ -139,7 +143,7 @@ fn is_timer_of_solution(state: &LabState, act: &Act) -> bool {
 
 /// The stop's own move on this target, so that the bubble does not offer another request beside it.
 fn invited(state: &LabState, target: Target) -> Option<Act> {
-    let invited = state.hands_on.invited.as_ref()?;
+    let invited = state.offer.invited.as_ref()?;
     let actor = invited.action.actor(state.run.session().world())?;
     let has_no_button =
         matches!(invited.action, Move::Request { .. } | Move::Propose { .. } | Move::Other { .. });
@@ -152,7 +156,7 @@ fn invited(state: &LabState, target: Target) -> Option<Act> {
 /// The lesson's next request or proposal, which stands in for the inspector's form.
 fn request(state: &LabState, picture: &PictureSpec, target: Target) -> Option<Act> {
     let (session, scene) = (state.run.session(), &state.run.shown.scene);
-    let asked = state.asked_for.as_deref();
+    let asked = state.offer.asked_for.as_deref();
     let button = |label: &str, statement: String| {
         act(icons::PEN, label, None, statement).usual(Control::Request)
     };
@@ -160,7 +164,7 @@ fn request(state: &LabState, picture: &PictureSpec, target: Target) -> Option<Ac
     let writer = match target {
         Target::Node(place) if !scene.nodes.get(place)?.up => return None,
         Target::Node(place) if scene.proposers().contains(&place) => {
-            let label = match asked.filter(|_| state.hands_on.is_in_turns) {
+            let label = match asked.filter(|_| state.offer.is_in_turns) {
                 Some(value) => tr!("Propose {value}", value = state.reworded(value)),
                 None => tr!("Propose").to_string(),
             };
@@ -169,12 +173,12 @@ fn request(state: &LabState, picture: &PictureSpec, target: Target) -> Option<Ac
                 session.next_proposal(NodeId(place as u8), asked).to_string(),
             ));
         }
-        Target::Node(place) if state.hands_on.is_in_turns => {
+        Target::Node(place) if state.offer.is_in_turns => {
             let leader = scene.nodes[place].leads().then_some(NodeId(place as u8))?;
             Writer { to: Some(leader), ..Writer::default() }
         }
         Target::Node(place)
-            if picture.shows(PicturePart::Logs) && state.hands_on.withheld.is_empty() =>
+            if picture.shows(PicturePart::Logs) && state.offer.withheld.is_empty() =>
         {
             Writer { to: Some(NodeId(place as u8)), ..Writer::default() }
         }
@@ -185,7 +189,8 @@ fn request(state: &LabState, picture: &PictureSpec, target: Target) -> Option<Ac
         _ => return None,
     };
 
-    let request = session.next_write(Writer { is_exact: !state.is_example, ..writer }, asked)?;
+    let request =
+        session.next_write(Writer { is_exact: !state.offer.is_example, ..writer }, asked)?;
     let is_read = asked.is_some_and(|command| command.starts_with("get "));
     Some(button(if is_read { tr!("Read") } else { tr!("Write") }, request.to_string()))
 }

@@ -72,9 +72,9 @@ fn at_a_goal_a_bubble_has_the_offered_controls_and_what_the_solution_needs() {
     ];
     for (scenario, name, solution, labels) in cases {
         let mut lab = lab(scenario);
-        lab.hands_on.withheld =
+        lab.offer.withheld =
             Control::ALL.into_iter().filter(|control| *control != Control::Crash).collect();
-        lab.hands_on.solution = Some(solution.iter().map(|line| line.to_string()).collect());
+        lab.offer.solution = Some(solution.iter().map(|line| line.to_string()).collect());
         assert_eq!(bubble(&lab, name).1, labels);
     }
 }
@@ -89,7 +89,7 @@ fn a_bubble_has_the_invited_move_once() {
     for (scenario, action, name, labels) in cases {
         let mut lab = lab(&format!("{scenario}note Go.\ninvite\n{action}\n"));
         lab.apply(UiAction::Seek(lab.run.session().stops()[0].step));
-        lab.hands_on.invited = lab.run.session().invited_move();
+        lab.offer.invited = lab.run.session().invited_move();
         assert_eq!(bubble(&lab, name).1, labels);
     }
 }
@@ -104,8 +104,11 @@ fn every_action_of_a_lock_holder_plays_out_as_a_what_if() {
 
     for line in lines {
         let mut lab = lab(LOCK);
-        lab.playback.reduced_motion = true;
-        assert!(lab.try_out(line.to_string()), "{line}: {}", lab.refusal);
+        lab.follow_device(true, false);
+        lab.apply(UiAction::Command("present", String::new()));
+        lab.apply(UiAction::Statement(line.to_string()));
+        assert_eq!(lab.refusal, "", "{line}");
+        lab.go_on();
         lab.play_what_if();
         assert!(lab.what_if_words().unwrap().is_final, "{line}");
     }

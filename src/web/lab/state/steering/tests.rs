@@ -1,7 +1,7 @@
 //! A reader and a presenter leave a lecture, take their moves back, and reload the page.
 
 use super::*;
-use crate::web::lab::state::reader::cues::{Place, Words};
+use crate::web::lab::state::reader::cues::Words;
 use crate::web::lab::state::reader::moves::{self, Command};
 use crate::web::lab::state::sharing::ScenarioText;
 use quorarium_core::link::Link;
@@ -35,9 +35,9 @@ fn act(lab: &mut LabState, line: &str) {
     send(lab, UiAction::Statement(line.to_string()));
 }
 
-/// The presenter's PageDown.
+/// The presenter's Next.
 fn play(lab: &mut LabState) {
-    lab.play_out();
+    lab.go_on();
     lab.play_what_if();
 }
 
@@ -74,7 +74,7 @@ fn a_reader_and_a_presenter_get_the_same_words_at_every_stop_of_every_lecture() 
                     lecture.name
                 );
                 compared += usize::from(reader.shown_answer().is_some());
-                [&mut reader, &mut presenter].into_iter().for_each(LabState::go_back);
+                [&mut reader, &mut presenter].into_iter().for_each(LabState::return_to_script);
             }
         }
     }
@@ -98,10 +98,10 @@ fn a_presenter_can_act_several_times_and_step_before_playing() {
         "Nothing new can be decided: three of five nodes are down."
     );
 
-    lab.undo();
-    lab.undo();
+    lab.go_back();
+    lab.go_back();
     assert!(lab.run.shown.scene.nodes[3].up && !lab.run.shown.scene.nodes[4].up);
-    lab.undo();
+    lab.go_back();
     assert_eq!((state(&lab), lab.is_lecturers_detour()), (stop, false));
 }
 
@@ -119,7 +119,7 @@ fn undo_takes_back_one_move_and_shows_the_answer_before_it() {
         send(&mut lab, Command::Back);
         assert_eq!(state(&lab), expected);
     }
-    assert!(lab.is_reading() && !lab.excursion.has_left());
+    assert!(lab.is_reading() && !lab.playthrough.has_left());
 }
 
 #[test]
@@ -133,7 +133,7 @@ fn a_move_that_interrupts_a_what_if_shares_its_answer() {
     assert!(words.is_final && words.headline.starts_with("S5 follows S2"), "{words:?}");
 
     // The first move has not been answered yet, so Undo plays it.
-    send(&mut lab, Command::Undo);
+    send(&mut lab, Command::Back);
     lab.apply(UiAction::End);
     assert!(lab.shown_answer().is_some() && !lab.run.shown.scene.nodes[4].up);
 }
@@ -171,10 +171,10 @@ fn a_reload_restores_the_answer_and_the_way_back() {
 
     let mut again = reloaded(&lab, FROZEN.trim().strip_prefix("what-if=").unwrap());
     assert_eq!((state(&again), again.is_reading()), (state(&lab), true));
-    assert_eq!(Place::of(&again).count(), Place::of(&lab).count());
-    send(&mut again, Command::Undo);
+    assert_eq!(again.place().count(), lab.place().count());
+    send(&mut again, Command::Back);
     assert_eq!(state(&again), first);
-    send(&mut again, Command::Undo);
+    send(&mut again, Command::Back);
     assert_eq!(
         (state(&again).1, again.run.step(), again.has_departed()),
         (stop.1, replication(false).run.step(), false)

@@ -1,6 +1,7 @@
 //! The end of a plain picture's movement. No step happens in it, but the messages in flight travel on to where the stop shows them.
 
-use quorarium_core::scene::Scene;
+use quorarium_core::playthrough::Way;
+use quorarium_core::session::Session;
 use quorarium_engine::protocol::time::Micros;
 
 /// How long it takes, in real milliseconds.
@@ -16,10 +17,11 @@ pub(super) struct Glide {
 }
 
 impl Glide {
-    /// The way to a scene from the time `since`, or from its latest message if that is later. Returns `None` if nothing moves.
-    pub fn after(since: Micros, scene: &Scene) -> Option<Glide> {
-        let from = scene.messages.iter().map(|it| it.sent).max()?.max(since);
-        (from < scene.now).then_some(Glide { from, to: scene.now, began: None, share: 0.0 })
+    /// The glide from the start of a way, or from the latest message if that is later. Returns `None` if nothing moves.
+    pub fn of(way: &Way, run: &Session) -> Option<Glide> {
+        let sent = run.world().in_flight().iter().map(|packet| packet.sent);
+        let (from, to) = (sent.max()?.max(way.from.time), run.now());
+        (way.glides && from < to).then_some(Glide { from, to, began: None, share: 0.0 })
     }
 
     pub fn tick(&mut self, at: f64) {

@@ -1,0 +1,86 @@
+//! Plays the moves of a detour to their outcome, and gives the page its words.
+
+use crate::web::lab::state::LabState;
+use quorarium_core::explain::stall::WhatIf;
+use quorarium_engine::protocol::time::Micros;
+use quorarium_engine::translation::tr;
+use quorarium_engine::wording::with_period;
+
+/// The reader is told how much simulated time has passed once it is more than this.
+const WORTH_TELLING: Micros = Micros::from_millis(1_500);
+
+const SECOND: Micros = Micros::from_millis(1_000);
+
+/// What the page says about a what-if.
+#[derive(Debug, PartialEq)]
+pub(crate) struct WhatIfWords {
+    pub headline: String,
+    pub line: String,
+    /// How much time has passed, if that is more than playback has shown. It is empty otherwise.
+    pub elapsed: String,
+    /// False until the picture has come to the outcome.
+    pub is_final: bool,
+}
+
+impl LabState {
+    /// Plays the what-if that is waiting, from the step that is shown.
+    pub(crate) fn play_what_if(&mut self) {
+        let movement = self.playthrough.play_outcome(self.run.session_mut());
+        self.show_movement(movement);
+    }
+
+    /// The code that would play a what-if could not be downloaded.
+    pub(crate) fn give_up_what_if(&mut self, reason: &str) {
+        self.playthrough.give_up_outcome();
+        self.refusal = reason.to_string();
+    }
+
+    /// Restores a what-if on the run that was saved with it. A record that does not fit that run is ignored.
+    pub(crate) fn resume_what_if(&mut self, record: &str) {
+        if self.playthrough.resume_what_if(record, self.run.session_mut()) {
+            self.playback.stop_at(&mut self.run);
+        }
+    }
+
+    /// The answer of the what-if, while the picture shows its outcome.
+    pub(crate) fn shown_answer(&self) -> Option<&WhatIf> {
+        self.playthrough.answer(self.run.session()).filter(|_| !self.playback.is_running())
+    }
+
+    /// The words of the what-if, unless the run has moved away from its outcome.
+    pub(crate) fn what_if_words(&self) -> Option<WhatIfWords> {
+        let played = self.playthrough.last_move().filter(|_| self.playthrough.is_what_if())?;
+        let session = self.run.session();
+        let elapsed = self.time_since(played.outcome()?.0.from);
+
+        if let Some(told) = self.shown_answer() {
+            let (headline, line) =
+                (self.reworded(&told.headline), self.reworded(&told.details.join(" ")));
+            return Some(WhatIfWords { headline, line, elapsed, is_final: true });
+        }
+        if !self.playthrough.awaits_outcome() && !self.playback.is_replaying() {
+            return None;
+        }
+
+        let _names = session.use_display_names();
+        let action = played.named.as_ref().map(|action| action.told(session.world()));
+        let action = action.unwrap_or_else(|| tr!("You changed the run").to_string());
+        let (headline, line) =
+            (tr!("What happens now?").to_string(), self.reworded(&with_period(&action)));
+        Some(WhatIfWords { headline, line, elapsed, is_final: false })
+    }
+
+    /// The simulated time since the move that follows a step, in whole seconds.
+    fn time_since(&self, step: u64) -> String {
+        let session = self.run.session();
+        let passed =
+            session.record(step + 1).map(|record| session.now().saturating_sub(record.time));
+        match passed {
+            Some(passed) if passed >= WORTH_TELLING => {
+                let seconds = Micros((passed.0 + SECOND.0 / 2) / SECOND.0 * SECOND.0);
+                tr!("{time} later", time = seconds.in_prose())
+            }
+            _ => String::new(),
+        }
+    }
+}
