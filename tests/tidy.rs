@@ -263,6 +263,8 @@ fn there_is_one_page_component_address_bar_embed_and_presenter() {
 
 /// True if a line assigns to a field of a lab's state, or to one of its parts.
 fn assigns_to_lab(line: &str) -> bool {
+    // The guard of a match arm may read the state.
+    let line = line.rsplit("=> ").next().unwrap_or(line);
     let target = [" = ", " |= ", " &= ", " += "].iter().find_map(|sign| line.split_once(sign));
     target.is_some_and(|(target, _)| {
         let is_binding = target.contains("let ") || target.contains('"');

@@ -23,6 +23,7 @@ const FORMAT_6: &[u8] = include_bytes!("../data/frozen/own-format6.lesson");
 const FORMAT_7: &[u8] = include_bytes!("../data/frozen/own-format7.lesson");
 const FORMAT_8: &[u8] = include_bytes!("../data/frozen/own-format8.lesson");
 const FORMAT_9: &[u8] = include_bytes!("../data/frozen/own-format9.lesson");
+const FORMAT_10: &[u8] = include_bytes!("../data/frozen/own-format10.lesson");
 const E84B297B: &[u8] = include_bytes!("../data/frozen/own-e84b297b.lesson");
 const A0462045: &[u8] = include_bytes!("../data/frozen/own-a0462045.lesson");
 const RELEASE_3DE75EDD: &[u8] = include_bytes!("../data/frozen/own-3de75edd.lesson");
@@ -62,13 +63,14 @@ fn a_course_lesson_of_format_4_keeps_its_place_and_its_lost_condition() {
 }
 
 #[test]
-fn compiled_lessons_of_formats_5_to_9_equal_their_source() {
+fn compiled_lessons_of_formats_5_to_10_equal_their_source() {
     for (bytes, text) in [
         (FORMAT_5, include_str!("../data/frozen/own-format5.md")),
         (FORMAT_6, include_str!("../data/frozen/own-format6.md")),
         (FORMAT_7, include_str!("../data/frozen/own-format7.md")),
         (FORMAT_8, include_str!("../data/frozen/own-format8.md")),
         (FORMAT_9, include_str!("../data/frozen/own-format9.md")),
+        (FORMAT_10, include_str!("../data/frozen/own-format10.md")),
         (E84B297B, include_str!("../data/frozen/own-e84b297b.md")),
         (A0462045, include_str!("../data/frozen/own-a0462045.md")),
         (RELEASE_3DE75EDD, include_str!("../data/frozen/own-3de75edd.md")),
@@ -78,7 +80,7 @@ fn compiled_lessons_of_formats_5_to_9_equal_their_source() {
         assert_eq!(Lesson::from_bytes(bytes).as_ref(), Ok(&source.lesson));
         assert_eq!(
             source.lesson.parts[0].has_captions,
-            [FORMAT_7, FORMAT_8, FORMAT_9, RELEASE_3DE75EDD, E58DF450].contains(&bytes),
+            [FORMAT_7, FORMAT_8, FORMAT_9, FORMAT_10, RELEASE_3DE75EDD, E58DF450].contains(&bytes),
             "the layout"
         );
         check(&source).unwrap();
@@ -114,7 +116,7 @@ fn compiled_exercises_of_format_5_equal_their_source() {
 
 #[test]
 fn a_damaged_lesson_of_any_format_is_an_error() {
-    for bytes in [FORMAT_1, FORMAT_4, FORMAT_5, FORMAT_6, FORMAT_7, EXERCISES] {
+    for bytes in [FORMAT_1, FORMAT_4, FORMAT_5, FORMAT_6, FORMAT_7, FORMAT_10, EXERCISES] {
         for length in 0..bytes.len() {
             assert_eq!(Lesson::from_bytes(&bytes[..length]), Err(DecodeError::Foreign), "{length}");
         }

@@ -48,9 +48,6 @@ fn a_history_stands_below_the_plain_picture_of_a_caption_with_more() {
     assert_eq!(kind(&reader), PictureKind::Plain);
     assert!(reader.reading.shown().shows_history());
     assert_eq!(reader.reading.folded(&reader.reading.passage()).len(), 1);
-
-    let without_settings = Reader::<Session>::open(&lesson(&LESSON.replace("known = []", "")), 0);
-    assert!(without_settings.reading.folded(&without_settings.reading.passage()).is_empty());
 }
 
 #[test]

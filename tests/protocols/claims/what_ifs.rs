@@ -82,6 +82,8 @@ impl Stop {
         let before = session.world().clone();
         let mut playthrough =
             self.reading.clone().map_or_else(|| Playthrough::of_story(""), Playthrough::of_lesson);
+        // At a goal, only a slide makes a what-if of a move.
+        playthrough.is_presented = playthrough.is_at_goal();
         for statement in line.split("; ").flat_map(|text| parse_line(text).unwrap()) {
             playthrough.act(&statement, &mut session).ok()?;
         }
