@@ -270,7 +270,7 @@ impl LiveLab {
             true => !state.dials().is_empty(),
             false => !state.is_reading() && options.view != View::Tables,
         };
-        state.allow(help, if has_caption_line { self.stalls } else { Stalls::Never });
+        state.limit_answers(help, if has_caption_line { self.stalls } else { Stalls::Never });
         let options = &state.view_options;
 
         let is_asked =

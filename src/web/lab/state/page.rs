@@ -21,7 +21,7 @@ impl LabState {
     }
 
     /// Sets how much an answer may give away, and when a stall is named.
-    pub(crate) fn allow(&mut self, help: Help, stalls: Stalls) {
+    pub(crate) fn limit_answers(&mut self, help: Help, stalls: Stalls) {
         (self.inquiry.help, self.inquiry.stalls) = (help, stalls);
     }
 
