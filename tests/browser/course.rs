@@ -437,11 +437,25 @@ impl Learner {
             }
         }
         if let Some(text) = &action.typed {
-            page.until("a field", "document.activeElement.matches('.sheet input')").await?;
-            let erase = String::from(Key::Backspace.value()).repeat(OFFERED_MAX);
-            page.keys(Key::End + erase.as_str()).await?;
+            page.until("the sheet", "document.activeElement.closest('.sheet')").await?;
+
+            // A goal offers the values of a proposal in a list, where typing chooses one.
+            let list = ".sheet select[name=value]";
+            let has_list = page.count(list).await? > 0;
+            if has_list {
+                page.tab_to(list).await?;
+            } else {
+                page.until("a field", "document.activeElement.matches('.sheet input')").await?;
+                let erase = String::from(Key::Backspace.value()).repeat(OFFERED_MAX);
+                page.keys(Key::End + erase.as_str()).await?;
+            }
             page.keys(text.as_str()).await?;
+
             match self {
+                Learner::Typing if has_list => {
+                    page.tab_to(".sheet [type=submit]").await?;
+                    page.keys(Key::Enter + "").await?;
+                }
                 Learner::Typing => page.keys(Key::Enter + "").await?,
                 Learner::Tapping => page.tap(".sheet [type=submit]", 1).await?,
             }
