@@ -152,6 +152,11 @@ impl LiveLab {
         self.handle.loaded(links::CODE).filter(|_| self.state.reader.is_on()).map(|it| it.reader)
     }
 
+    /// The reader can resize the window, or turn motion on and off, while the page is open.
+    pub(crate) fn follow_device(&mut self) {
+        self.state.follow_device(browser::prefers_reduced_motion(), browser::is_narrow());
+    }
+
     /// True if an action is only the click with which the browser ends a drag.
     pub(crate) fn ends_drag(&mut self, action: &UiAction) -> bool {
         matches!(action, UiAction::Press(_)) && self.pointer.takes_click()
@@ -486,10 +491,10 @@ impl Playable for LiveLab {
         self.explain();
         self.pointer.can_cut = self.can_cut();
         self.pointer.is_embedded = self.handle.page.embedding().is_some();
-        let (state, handle) = (&mut self.state, &self.handle);
         if !self.has_ticked {
-            state.follow_device(browser::prefers_reduced_motion(), browser::is_narrow());
+            self.follow_device();
         }
+        let (state, handle) = (&mut self.state, &self.handle);
         if self.sources.need(state.view_options.source_rule.is_some()) {
             let fetch = rule_source::fetch(state.run.session().protocol());
             handle.spawn(fetch, |lab, file| lab.sources.receive(file));

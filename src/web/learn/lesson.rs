@@ -99,6 +99,7 @@ impl LabLesson {
     }
 
     pub(super) fn run(&mut self, command: LessonCommand) {
+        self.lab.follow_device();
         match command {
             LessonCommand::Continue
                 if self.part().scrolls_first(self.is_replaying())
