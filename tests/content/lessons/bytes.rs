@@ -155,8 +155,8 @@ fn bytes_give_back_the_lesson() {
         for cut in [0, 1, 9, 10, bytes.len() / 2, bytes.len() - 1] {
             assert_eq!(Lesson::from_bytes(&bytes[..cut]), Err(DecodeError::Foreign), "{path}");
         }
-        let newer = [b"quorarium\x0a", &bytes[10..]].concat();
-        assert_eq!(Lesson::from_bytes(&newer), Err(DecodeError::OtherVersion(10)), "{path}");
+        let newer = [b"quorarium\x0b", &bytes[10..]].concat();
+        assert_eq!(Lesson::from_bytes(&newer), Err(DecodeError::OtherVersion(11)), "{path}");
         let longer = [&bytes[..], b"x"].concat();
         assert_eq!(Lesson::from_bytes(&longer), Err(DecodeError::Foreign), "{path}");
     }

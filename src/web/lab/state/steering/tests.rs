@@ -65,7 +65,10 @@ fn a_reader_and_a_presenter_get_the_same_words_at_every_stop_of_every_lecture() 
 
                 act(&mut reader, &line);
                 act(&mut presenter, &line);
-                play(&mut presenter);
+                // After a move that has been refused, Next would go to the next stop.
+                if presenter.is_lecturers_detour() {
+                    play(&mut presenter);
+                }
                 assert_eq!(
                     state(&reader),
                     state(&presenter),
