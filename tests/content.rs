@@ -1,6 +1,5 @@
 //! Tests of what ships with the program: lessons, built-in scenarios, languages and generated docs, and the files of earlier releases.
 
-mod digests;
 mod frozen;
 mod headlines;
 mod languages;

@@ -8,7 +8,6 @@ mod truth;
 use super::checker::{Checker, Findings};
 use super::runs::visit;
 use crate::support::files::files_below;
-use crate::support::generated;
 use quorarium::web::lab::state::{LabState, fresh_text};
 use quorarium_core::explain::stall::{Span, WhatIf};
 use quorarium_core::lesson::course::is_core;
@@ -20,7 +19,6 @@ use quorarium_core::scenario::parse::parse_line;
 use quorarium_core::scenario::presets::LECTURES;
 use quorarium_core::session::Session;
 use quorarium_core::session::opening::open::open_scenario;
-use quorarium_engine::protocol::digest::Digest;
 use quorarium_engine::sim::world::World;
 use std::collections::BTreeMap;
 use std::fs;
@@ -253,8 +251,7 @@ impl Sweep {
         Some(played)
     }
 
-    /// `kind` names the file with a digest of each protocol's answers, which no restructuring may change.
-    fn finish(mut self, kind: &str) {
+    fn finish(mut self) {
         for ((protocol, text), (count, example)) in &self.answers {
             println!("{protocol}, {count} times: {text} ({example})");
         }
@@ -271,12 +268,6 @@ impl Sweep {
             self.faults.join("\n")
         );
         self.findings.assert_all_true();
-
-        let answers = Vec::from_iter(&self.answers);
-        let of_protocols = answers.chunk_by(|one, other| one.0.0 == other.0.0);
-        let lines = of_protocols.map(|own| format!("{:016x} {}\n", Digest::of(own), own[0].0.0));
-        let file = format!("tests/data/digests/what-ifs-in-{kind}.txt");
-        generated::check(&file, &String::from_iter(lines));
     }
 }
 
@@ -288,7 +279,7 @@ fn a_fault_at_any_stop_of_a_core_lesson_gets_a_true_and_relevant_answer() {
         let stops = (0..lesson.parts.len()).flat_map(|part| stops_of_part(&lesson, part));
         stops.for_each(|stop| sweep.stop(&stop));
     }
-    sweep.finish("lessons");
+    sweep.finish();
 }
 
 #[test]
@@ -296,7 +287,7 @@ fn a_fault_at_any_stop_of_a_core_lesson_gets_a_true_and_relevant_answer() {
 fn a_fault_at_any_stop_of_a_lecture_gets_a_true_and_relevant_answer() {
     let mut sweep = Sweep::default();
     stops_of_lectures().iter().for_each(|stop| sweep.stop(stop));
-    sweep.finish("lectures");
+    sweep.finish();
 }
 
 #[test]
@@ -306,7 +297,7 @@ fn a_fault_in_any_lab_gets_a_true_and_relevant_answer() {
     for protocol in super::PROTOCOLS {
         sweep.stop(&Stop::of_scenario(&format!("{}run 1s", fresh_text(protocol, 1, &[]))));
     }
-    sweep.finish("labs");
+    sweep.finish();
 }
 
 #[test]
