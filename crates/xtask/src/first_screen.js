@@ -70,9 +70,13 @@
 
   /** Replaces the start page with a loading screen, which covers the program until that has drawn the page. */
   const showLoadingScreen = () => {
+    // A load that is interrupted, as by a reload, ends with only a part of the document.
+    const template = document.querySelector("#opening");
+    if (!(template instanceof HTMLTemplateElement) || !template.content.querySelector(".opening")) return;
+
     const { isEmbed } = visited();
     const app = find("#app");
-    app.after(/** @type {HTMLTemplateElement} */ (find("#opening")).content);
+    app.after(template.content);
     const screen = find(".opening");
     if (!isEmbed) screen.prepend(find(".top"));
     app.replaceChildren();
