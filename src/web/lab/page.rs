@@ -88,7 +88,10 @@ impl LabPage {
         let is_alone = remote.page.embedding().is_none();
         state.set_embedded(
             !is_alone,
-            remote.page.embedding().is_none_or(|it| it.options.controls == Controls::Full),
+            remote
+                .page
+                .embedding()
+                .is_none_or(|embedding| embedding.options.controls == Controls::Full),
         );
         let mut lab = LiveLab::new(remote, state);
         (lab.pauses_at_consequences, lab.has_story) = (true, is_alone);

@@ -150,7 +150,7 @@ fn the_course_builds_on_itself() {
     let shown_early: Vec<&str> = PicturePart::INTRODUCED
         .iter()
         .filter(|(part, _)| !first.hides.contains(part))
-        .map(|it| it.1)
+        .map(|(_, name)| *name)
         .collect();
     assert_eq!(
         shown_early,

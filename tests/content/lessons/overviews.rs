@@ -32,7 +32,7 @@ fn an_overview_hides_nothing_in_the_lessons_before_it() {
     let course = assemble(&[file(OTHER), file(("lessons/1-paxos/02-own-format7.md", OWN))]);
     let mut hidden = course.lessons[0].1.lesson.parts.iter().flat_map(|part| &part.hides);
     assert_eq!(course.lessons.len(), 2);
-    assert!(!hidden.any(|it| [PicturePart::Timers, PicturePart::Logs].contains(it)));
+    assert!(!hidden.any(|part| [PicturePart::Timers, PicturePart::Logs].contains(part)));
 }
 
 #[test]

@@ -113,7 +113,7 @@ fn slide(text: &str) -> Run {
 fn part(lesson: &Rc<Lesson>, number: usize) -> Run {
     let (mut player, mut session) = LessonPlayer::enter(lesson.clone(), number).unwrap();
     let hides = &lesson.parts[number].hides;
-    let hidden: String = hides.iter().map(|it| format!(" no-{}", it.introduced_as())).collect();
+    let hidden: String = hides.iter().map(|part| format!(" no-{}", part.introduced_as())).collect();
     let mut stretches = Vec::new();
     loop {
         let (first, emphasis, pending) =

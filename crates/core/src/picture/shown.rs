@@ -108,7 +108,8 @@ impl ShownScene {
     /// The counts that the picture shows: one for each of several candidates, or else the scene's own count, if it has one.
     pub fn tallies(&self) -> &[Count] {
         let rivals = &self.rivals;
-        let is_split = rivals.len() > 1 && self.count.as_ref().is_none_or(|it| rivals.contains(it));
+        let is_split =
+            rivals.len() > 1 && self.count.as_ref().is_none_or(|count| rivals.contains(count));
         if is_split { rivals } else { self.count.as_slice() }
     }
 
@@ -117,7 +118,7 @@ impl ShownScene {
     pub fn hub(&self) -> Option<usize> {
         let counts = self.count.as_ref().and_then(|count| count.hub).map(NodeId::index);
         let leads = self.nodes.iter().enumerate().filter_map(|(place, node)| {
-            let view = node.view.as_ref().filter(|it| node.up && !it.phases.is_empty())?;
+            let view = node.view.as_ref().filter(|view| node.up && !view.phases.is_empty())?;
             Some((counts == Some(place), view.leads, view.epoch, place))
         });
         leads.max().map(|(.., place)| place)

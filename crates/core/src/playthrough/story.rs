@@ -58,7 +58,7 @@ fn cues<'s>(session: &'s Session, first_branch: &str) -> Vec<Cue<'s>> {
                 explanation: it.explanation.map(lookup),
                 subject: it.subject,
                 is_question: it.is_question,
-                lead_in: fork.take().or(asked.map(|it| it.caption)),
+                lead_in: fork.take().or(asked.map(|question| question.caption)),
             });
         }
     }
@@ -100,7 +100,7 @@ impl<'s> Place<'s> {
 
     /// The index of the cue that Next leads to.
     pub fn next(&self) -> Option<usize> {
-        Some(self.passed.map_or(0, |it| it + 1)).filter(|it| *it < self.cues.len())
+        Some(self.passed.map_or(0, |cue| cue + 1)).filter(|cue| *cue < self.cues.len())
     }
 
     /// The index of the cue that Back leads to.
@@ -111,7 +111,7 @@ impl<'s> Place<'s> {
     /// The number of the stop that was reached last, which is 0 before the first, and the number of stops.
     pub fn count(&self) -> (usize, usize) {
         let last = self.cues.last().map_or(0, |cue| cue.number);
-        (self.passed.map_or(0, |it| self.cues[it].number), last)
+        (self.passed.map_or(0, |cue| self.cues[cue].number), last)
     }
 
     /// The index that the reader keeps at this step: that of the first cue there, or else that of the next one on this branch,
@@ -128,7 +128,7 @@ impl<'s> Place<'s> {
     /// True at a question and on the way to it, where a tally could give the answer away.
     pub fn hides_counts(&self) -> bool {
         self.is_asking()
-            || (self.is_replaying && self.next().is_some_and(|it| self.cues[it].is_question))
+            || (self.is_replaying && self.next().is_some_and(|cue| self.cues[cue].is_question))
     }
 }
 

@@ -267,7 +267,7 @@ fn addressed(state: &mut LabState, Addressed { address, is_abridged, saved, .. }
     if saved.as_ref().is_some_and(|text| text.len() > TEXT_MAX) && !is_losing_texts() {
         state.notify(tr!("This run is too large to reopen from a link or a file. Shorten it, or use the command line to run its file.").to_string());
     }
-    state.set_address(address.map(|it| location::page() + &it), shortcoming);
+    state.set_address(address.map(|address| location::page() + &address), shortcoming);
     state.record_entry(saved);
 }
 

@@ -117,7 +117,8 @@ impl LabState {
         if std::mem::replace(&mut console.was_presenting, is_presenting) != is_presenting {
             console.choice = None;
         }
-        let is_needed = self.offer.asked_for.as_ref().is_some_and(|it| !it.starts_with(RECIPE));
+        let is_needed =
+            self.offer.asked_for.as_ref().is_some_and(|request| !request.starts_with(RECIPE));
         if is_needed && has_room && !is_presenting {
             console.choice.get_or_insert(true);
         }

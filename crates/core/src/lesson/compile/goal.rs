@@ -80,7 +80,7 @@ impl BlockReader<'_> {
         let before = before_statements(&read.solution, text, line);
         self.moves(read.solution.get_ref(), before);
         self.condition(read.check.get_ref(), at(read.check.span()));
-        let lost = read.lost.map(|it| self.lost(it, &at)).unwrap_or_default();
+        let lost = read.lost.map(|lost| self.lost(lost, &at)).unwrap_or_default();
         let stalled = self.reasons(read.stalled, "the attempt is stalled", &at);
         let goal = self.text(read.goal.get_ref(), at(read.goal.span()));
         let hints = read

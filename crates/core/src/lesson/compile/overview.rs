@@ -125,7 +125,8 @@ impl BlockReader<'_> {
 
     pub(super) fn check_listed_parts(&mut self, parts: usize) {
         if let Some(line) = self.settings_line
-            && let Some(number) = self.listed_as_plain.iter().find(|it| !(1..=parts).contains(*it))
+            && let Some(number) =
+                self.listed_as_plain.iter().find(|number| !(1..=parts).contains(*number))
         {
             self.complain(
                 line + 1,

@@ -105,7 +105,8 @@ fn check_shown(picture: &Picture, scene: &ShownScene) -> Result<(), String> {
 
     for word in &picture.variables {
         let Source::Variable { owner, name } = Source::parse(word) else { continue };
-        let names = || scene.nodes.iter().flat_map(|node| &node.variables).map(|it| it.name);
+        let names =
+            || scene.nodes.iter().flat_map(|node| &node.variables).map(|variable| variable.name);
         owner.map_or(Ok(()), |owner| check_node(owner, word))?;
         if !names().any(|known| known == name) {
             let meant = did_you_mean(name, names());

@@ -88,7 +88,7 @@ impl<'a> Trials<'a> {
         // `or` binds loosest, so the alternatives need no parentheses.
         let any =
             |task: &Do| Vec::from_iter(task.lost.iter().map(|way| &*way.condition)).join(" or ");
-        let lost = goals.iter().map(|it| any(self.tasks[*it]).parse().ok());
+        let lost = goals.iter().map(|goal| any(self.tasks[*goal]).parse().ok());
         self.hopeless = lost.enumerate().filter_map(|(goal, it)| Some((goal, it?))).collect();
         self
     }

@@ -38,7 +38,7 @@ fn tally_of<'s>(scene: &'s ShownScene, seen: Seen) -> Option<&'s Count> {
     let is_free = !is_decided_now && !scene.hides_count && !is_chosen;
     let is_selected = |it: &&Count| it.owner.map(|it| Target::Node(it.index())) == seen.selected;
 
-    let mut counts = scene.counts.iter().filter(|it| is_free && it.owner.is_some());
+    let mut counts = scene.counts.iter().filter(|count| is_free && count.owner.is_some());
     let selected = counts.find(is_selected);
     let headline = scene.count.as_ref();
     selected.filter(|it| !headline.is_some_and(|own| own.is_same_as(it))).or(headline)

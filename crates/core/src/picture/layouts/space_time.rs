@@ -102,7 +102,7 @@ pub fn picture_citing(
 ) -> Vec<Shape> {
     let mut diagram = Diagram { cited, ..Diagram::new(weave, scene.step, frame, past) };
     let deciding = scene.moment.as_ref().and_then(|it| it.deciding.as_ref());
-    diagram.highlighted = scene.message.or(deciding.map(|it| it.number));
+    diagram.highlighted = scene.message.or(deciding.map(|message| message.number));
 
     let tally = if scene.hides_count { Vec::new() } else { diagram.take_tally(scene) };
     [diagram.draw(arrangement), tally].concat()

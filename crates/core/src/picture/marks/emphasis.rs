@@ -48,7 +48,8 @@ impl PictureSpec {
 
     /// Removes what would draw the eye away from the message that a slide is about.
     fn remove_distractions(&self, shown: &mut ShownScene) {
-        let Some(message) = self.subject.as_ref().and_then(|it| it.message_in(shown)) else {
+        let Some(message) = self.subject.as_ref().and_then(|subject| subject.message_in(shown))
+        else {
             return;
         };
         let number = message.number;

@@ -111,7 +111,7 @@ impl Drawn for Session {
 
         let hides = &player.own_part().hides;
         let hidden = hides.iter().filter(|_| !is_plain);
-        let hidden: String = hidden.map(|it| format!(" no-{}", it.introduced_as())).collect();
+        let hidden: String = hidden.map(|part| format!(" no-{}", part.introduced_as())).collect();
         let classes = format!("{}{hidden}", self.protocol());
         let asking = if matches!(player.pending(), Pending::Question(_)) { " asking" } else { "" };
         Picture::Inline(format!(

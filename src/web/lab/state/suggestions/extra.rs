@@ -22,7 +22,7 @@ pub(super) fn button(state: &LabState) -> Suggestion {
     // Any ZooKeeper client could request a lock, but a lesson offers that only if it is about locks.
     let is_about_locks = state.sharing.is_embedded
         || scene.recipes().is_some_and(|view| view.lock.is_some())
-        || state.offer.asked_for.as_ref().is_some_and(|it| it.starts_with(RECIPE));
+        || state.offer.asked_for.as_ref().is_some_and(|request| request.starts_with(RECIPE));
     let button = (messages(scene).or_else(|| deliver(scene)).or_else(|| retry(state)))
         .or_else(|| time_out(scene))
         .or_else(|| lock(scene).filter(|_| is_about_locks))

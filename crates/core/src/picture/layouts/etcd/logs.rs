@@ -87,7 +87,7 @@ pub(super) fn draw(plan: &Plan, selected: Option<u64>, counts: bool, key: &mut K
         views.max_by_key(|view| view.log.last().map(|last| (last.epoch.number, last.index)));
     let Some(newest) = newest else { return };
     let counted = plan.scene.count.as_ref().filter(|_| counts);
-    let usual = plan.scene.index.or(counted.and_then(|it| it.entry));
+    let usual = plan.scene.index.or(counted.and_then(|count| count.entry));
     let usual = usual.and_then(|index| find(newest, index));
     let usual = usual.or(newest.log.iter().rfind(|it| !is_routine(it))).or(newest.log.last());
     let focus = selected.and_then(|index| find(newest, index)).or(usual);

@@ -79,7 +79,7 @@ impl Numbering {
             service: None,
             nodes: members.map(|node| self.node(node)).collect(),
             clients: program::shown(scene).map(client).collect(),
-            messages: scene.messages.iter().filter_map(|it| self.message(it)).collect(),
+            messages: scene.messages.iter().filter_map(|message| self.message(message)).collect(),
             cuts: self.links(&scene.cuts),
             members: scene
                 .members

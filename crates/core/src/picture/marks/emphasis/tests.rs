@@ -268,7 +268,7 @@ fn a_subject_alone_leaves_the_other_extras_as_they_are() {
     let session = open_within(&text, None).unwrap().session;
     let scene = PictureSpec::about(session.subject()).show(session.scene());
 
-    let message = scene.messages.iter().find(|it| Some(it.number) == scene.message);
+    let message = scene.messages.iter().find(|message| Some(message.number) == scene.message);
     assert_eq!(message.map(|it| scene.name_of(&it.to)), Some("D"));
     assert_eq!((scene.values, scene.count), (None, session.shown_scene().count));
 }
@@ -288,7 +288,7 @@ fn slide(protocol: &str, name: &str, caption: &str) -> ShownScene {
     let stops = session.stops();
     let stop = stops.iter().flat_map(|it| it.captions()).find(|it| it.note.starts_with(caption));
     let stop = stop.expect(caption);
-    let emphasis = PictureSpec::about(stop.subject.map(|it| Subject::parse(it).unwrap()));
+    let emphasis = PictureSpec::about(stop.subject.map(|subject| Subject::parse(subject).unwrap()));
 
     session.seek(stop.step);
     PictureSpec { is_on_slide: true, ..emphasis }.show(session.scene())

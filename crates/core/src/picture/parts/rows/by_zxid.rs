@@ -91,7 +91,7 @@ pub fn spread(scene: &ShownScene) -> Option<ShownScene> {
 
     let nodes = scene.nodes.iter().map(|node| zxids.spread_node(node)).collect();
     let mut decided = zxids.spread(scene.extras.decided.iter());
-    sort_by_number(&mut decided, |it| it.index);
+    sort_by_number(&mut decided, |entry| entry.index);
     let extras = Extras { decided, ..scene.extras.clone() };
     let facts = Rc::new(Scene { nodes, extras, ..Scene::clone(scene) });
     let mut spread = ShownScene { facts, ..scene.clone() };
