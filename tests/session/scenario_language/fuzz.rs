@@ -35,6 +35,13 @@ fn brackets_around_an_equals_sign_are_printed_as_they_were_typed() {
 }
 
 #[test]
+fn an_option_does_not_end_at_an_equals_sign_between_brackets() {
+    assert!(parse("set election-t[imeout=150ms..]300ms").is_err());
+    survives("set =[a=b]");
+    assert_eq!(parse("set latency=5ms"), parse("set latency 5ms"));
+}
+
+#[test]
 fn a_key_that_starts_with_a_digit_is_not_a_log_entry() {
     let text = "given east 1x=3 timestamp=2\n";
     assert_eq!(parse(text).unwrap().to_string(), text);

@@ -166,7 +166,13 @@ fn settings(words: Vec<Token>) -> Result<Vec<Token>, Diagnostic> {
 
 /// Reads `OPTION = VALUE` as `OPTION VALUE`.
 fn without_equals(words: Vec<Token>) -> Vec<Token> {
-    let words = words.into_iter().flat_map(|word| lists::split(word, &['=']));
+    let split = |word: Token| {
+        // A cut between two brackets would leave pieces that cannot be read again once printed.
+        let text = &word.word.text;
+        let is_bracketed = text.find('[').is_some_and(|bracket| text[bracket..].contains('='));
+        if is_bracketed { vec![word] } else { lists::split(word, &['=']) }
+    };
+    let words = words.into_iter().flat_map(split);
     words.filter(|word| !word.is("=")).collect()
 }
 
