@@ -82,14 +82,17 @@ pub(crate) fn fate(history: &History, call: CallId) -> String {
             Some(_) => !world.membership_at(round.counter).has_quorum(QuorumKind::Commit, reached),
             None => reached.len() < round.count.needed(),
         };
-        return match is_out_of_reach {
-            true => tr!(
+        if is_out_of_reach {
+            return tr!(
                 "{client}'s request is pending at {node}, which cannot reach a quorum.",
                 client,
                 node
-            ),
-            false => tr!("{client}'s request is pending at {node}.", client, node),
-        };
+            );
+        }
+
+        // Another node may be counting the entry's copies by now, but the client has never asked that one.
+        let node = world.cluster().name(state.target);
+        return tr!("{client}'s request is pending at {node}.", client, node);
     }
     in_flight(world, call).unwrap_or_else(|| unattended(history, call, state, command))
 }
