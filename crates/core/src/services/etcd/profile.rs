@@ -2,6 +2,7 @@
 
 use super::client::CLIENT;
 use super::command::Error;
+use super::kubernetes::api::Status;
 use super::{REQUEST_TIMEOUT, RESOURCE, STRICT_RECONFIG_CHECK, design_choices, kubernetes};
 use crate::services::dialect::Dialect;
 use crate::services::recipe::WORK;
@@ -108,7 +109,17 @@ pub(crate) static DIALECT: Dialect = Dialect {
     service: PROFILE.name,
     has_paths: false,
     has_revisions: true,
-    errors: || Error::ALL.map(|it| it.text().to_string()).to_vec(),
+    errors: || {
+        // The API server passes each of them on to kubectl.
+        let forms = |error: Error| {
+            [
+                error.text().to_string(),
+                Status::Etcd(error).to_string(),
+                Status::Unanswered(error).to_string(),
+            ]
+        };
+        Error::ALL.into_iter().flat_map(forms).collect()
+    },
     successes: &["ok", "watching"],
     event_kinds: &["PUT:", "DELETE:"],
     event_form: "the form PUT:KEY=VALUE@REVISION or DELETE:KEY@REVISION",
