@@ -30,10 +30,26 @@ impl Session {
     /// A write or a proposal of what an author has `asked` for. A service and a transaction have no such request.
     pub fn probe(&self, asked: Option<&str>) -> Option<Statement> {
         match self.world().protocol().profile().workload {
-            Workload::Requests => self.next_write(Writer::default(), asked),
+            Workload::Requests => {
+                let command = asked.map(String::from).or_else(|| self.write_of_story())?;
+                self.next_write(Writer::default(), Some(&command))
+            }
             Workload::Proposals(_) => Some(self.next_proposal(self.idle_proposer()?, asked)),
             Workload::Transaction(_) => None,
         }
+    }
+
+    /// A write that continues the run's own: the next number under its last key. Where the values are words, there is none.
+    fn write_of_story(&self) -> Option<String> {
+        let calls = self.world().clients().calls();
+        let writes = Vec::from_iter(calls.iter().filter_map(|call| match &call.operation {
+            Operation::Put { key, value } => Some((key, value.parse::<u64>().ok())),
+            _ => None,
+        }));
+        let Some((key, last)) = writes.last() else { return Some("x=1".to_string()) };
+
+        let highest = writes.iter().filter_map(|(_, number)| *number).fold((*last)?, u64::max);
+        Some(format!("{key}={}", highest.checked_add(1)?))
     }
 
     /// A write of what an author has `asked` for.
