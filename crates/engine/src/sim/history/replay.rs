@@ -4,6 +4,7 @@ use super::History;
 use crate::sim::event::Event;
 use crate::sim::trace::TraceLine;
 use crate::sim::world::World;
+use std::ops::RangeInclusive;
 
 impl History {
     /// The steps `from..=to` of the current branch, explained, by replay.
@@ -17,14 +18,28 @@ impl History {
 
     /// Shows the world before the step `from`, and after each of the steps `from..=to` with its event, by replay.
     pub fn visit(&self, from: u64, to: u64, see: &mut dyn FnMut(&World, Option<Event>)) {
-        let (from, to) = (from.max(1), to.min(self.last_step()));
+        self.replay(from..=to, true, see);
+    }
+
+    /// The same, but the events cite their rules without any words, which is several times faster.
+    pub fn skim(&self, from: u64, to: u64, see: &mut dyn FnMut(&World, Option<Event>)) {
+        self.replay(from..=to, false, see);
+    }
+
+    fn replay(
+        &self,
+        steps: RangeInclusive<u64>,
+        explain: bool,
+        see: &mut dyn FnMut(&World, Option<Event>),
+    ) {
+        let (from, to) = (*steps.start().max(&1), self.last_step().min(*steps.end()));
         if from > to {
             return;
         }
         let mut world = self.branches.world_at(self.current, from - 1);
         see(&world, None);
         while world.steps() < to {
-            let Some(event) = self.branches.replay_step(self.current, &mut world, true) else {
+            let Some(event) = self.branches.replay_step(self.current, &mut world, explain) else {
                 break;
             };
             see(&world, Some(event));
