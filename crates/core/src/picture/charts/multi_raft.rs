@@ -2,7 +2,7 @@
 
 pub mod actions;
 pub mod few;
-mod outcome;
+pub mod outcome;
 pub mod range;
 pub mod still;
 pub mod timeline;
