@@ -92,6 +92,7 @@ static IN_ORDER: Rule = Rule {
     why: "",
     counts: None,
     ends_leadership: false,
+    decides: None,
     asserts: &[],
     describes_send: false,
 };

@@ -3,5 +3,5 @@
 pub mod explanation;
 pub mod sources;
 pub mod stall;
-mod what_if;
+pub mod what_if;
 pub mod why;

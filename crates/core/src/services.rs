@@ -10,6 +10,7 @@ pub(crate) mod copies;
 pub(crate) mod dialect;
 pub mod etcd;
 pub(crate) mod layer;
+pub(crate) mod outcome_words;
 pub mod recipe;
 pub(crate) mod registers;
 pub mod shell;

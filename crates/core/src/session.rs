@@ -12,6 +12,7 @@ pub mod resolving;
 pub mod running;
 pub mod typed_line;
 
+use crate::explain::what_if::Decided;
 use crate::explain::why;
 use crate::scene::{self, BranchSummary, Scene, space_time, window};
 use past::{command_outcome, cost};
@@ -370,6 +371,10 @@ impl Session {
     /// The causes of the headline, a step, a variable's value or a log entry, or `None` if it does not exist.
     pub fn why(&self, about: About) -> Option<Why> {
         why::with_blame(&self.context.history, about, self.blame())
+    }
+    /// Explains the headline of a what-if.
+    pub fn why_decided(&self, decided: &Decided) -> Why {
+        why::of_what_if(&self.context.history, decided)
     }
     /// The costs of the clients' commands on the current branch, in the order in which they were sent.
     pub fn costs(&self) -> Vec<Cost> {

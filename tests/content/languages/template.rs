@@ -58,6 +58,7 @@ const SECTIONS: [(&str, &[&str]); 15] = [
         "services-page",
         &[
             "services",
+            "explain/what_if/words/services",
             "picture/layouts/locks_and_recipes",
             "web/lab/state/console",
             "web/lab/view/console",

@@ -103,7 +103,10 @@ fn a_move_is_described_although_there_is_no_leader() {
         let (told, from) = player.shown_move(&run).unwrap();
         (told, run.what_if(Span { from, probe: None }, Wording::Technical).headline)
     };
-    assert_eq!(tell(&ATTACK[..4]), ("You restarted C".into(), "There is no leader.".into()));
+    assert_eq!(
+        tell(&ATTACK[..4]),
+        ("You restarted C".into(), "There is no running leader.".into())
+    );
     assert_eq!(tell(&ATTACK[4..]).1, "C times out, but is not elected.");
 }
 
@@ -120,7 +123,7 @@ fn a_leader_that_has_missed_an_election_is_not_called_deposed_nor_a_cut_network_
     let from = player.shown_move(&run).unwrap().1;
     let answer = run.what_if(Span { from, probe: None }, Wording::Technical);
     assert!(
-        answer.details[0].starts_with("A has not heard of the election"),
+        answer.details[1].starts_with("A has not heard of the election"),
         "{:?}",
         answer.details
     );

@@ -1,16 +1,23 @@
 //! Whatever a reader does at a stop, the what-if says what matters, and every sentence of it is true.
 
+mod deciding;
 mod load;
+mod multi_raft;
+mod planted;
+mod reading;
+mod reasons;
 mod relevance;
 mod routes;
+mod services;
 mod truth;
 
 use super::checker::{Checker, Findings};
 use super::runs::visit;
 use crate::support::files::files_below;
+use crate::support::sweep;
 use quorarium::web::lab::state::{LabState, fresh_text};
 use quorarium_core::explain::stall::{Span, WhatIf};
-use quorarium_core::lesson::course::is_core;
+
 use quorarium_core::lesson::player::LessonPlayer;
 use quorarium_core::lesson::reading::Reading;
 use quorarium_core::lesson::{Lesson, compile};
@@ -22,6 +29,7 @@ use quorarium_core::session::opening::open::open_scenario;
 use quorarium_engine::sim::world::World;
 use std::collections::BTreeMap;
 use std::fs;
+use std::path::PathBuf;
 use std::rc::Rc;
 
 /// The length of a frame in which a what-if is watched, in milliseconds.
@@ -42,8 +50,6 @@ struct Played {
     span: Span,
     told: WhatIf,
     way: Way,
-    /// The lesson's display names, each with the name that it stands for.
-    names: Vec<(String, String)>,
 }
 
 impl Stop {
@@ -55,8 +61,7 @@ impl Stop {
 
     /// The stop of a lesson's part at which a headline with these words first appears, or else its first stop.
     fn of_lesson(id: &str, part: usize, headline: &str) -> Stop {
-        let lesson = lessons_named(id).next().unwrap();
-        let (player, mut session) = LessonPlayer::enter(lesson, part - 1).unwrap();
+        let (player, mut session) = LessonPlayer::enter(lesson(id), part - 1).unwrap();
         let mut reading = Reading::new(player);
         for passage in 0..reading.passages().len() {
             session = reading.go_to(passage, &mut session).unwrap_or(session);
@@ -72,6 +77,18 @@ impl Stop {
             }
         }
         panic!("{id}/{part} has no headline with {headline:?}");
+    }
+
+    /// The stop to which an address such as `raft-overview/4?stop=1` leads.
+    fn at(address: &str) -> Stop {
+        let (id, rest) = address.split_once('/').unwrap();
+        let (part, stop) = rest.split_once("?stop=").unwrap();
+        let (player, mut session) =
+            LessonPlayer::enter(lesson(id), part.parse::<usize>().unwrap() - 1).unwrap();
+        let mut reading = Reading::new(player);
+        session =
+            reading.go_to(reading.linked(stop.parse().unwrap()), &mut session).unwrap_or(session);
+        Stop { name: address.to_string(), session, reading: Some(reading) }
     }
 
     /// Performs the statements of a line, and plays to their outcome. Returns `None` if one of them is impossible here.
@@ -92,15 +109,7 @@ impl Stop {
 
         let (span, _) = playthrough.last_move()?.outcome()?;
         let told = playthrough.answer(&session)?.clone();
-        let names = self.reading.iter().flat_map(|reading| &reading.player.lesson().settings.names);
-        Some(Played {
-            session,
-            before,
-            span,
-            told,
-            way,
-            names: names.map(|(own, shown)| (shown.clone(), own.clone())).collect(),
-        })
+        Some(Played { session, before, span, told, way })
     }
 
     /// The state after a what-if, from which the reader goes on.
@@ -120,6 +129,19 @@ impl Played {
 
     fn text(&self) -> String {
         self.sentences().join(" ")
+    }
+
+    /// The start of what Why? says.
+    fn why(&self) -> String {
+        let _names = self.session.use_display_names();
+        if let Some(why_not) = self.told.wait.and_then(|subject| self.session.why_not(subject)) {
+            return why_not.answer.join(" ");
+        }
+        let sentences = self.session.why_decided(&self.told.decided).sentences;
+        Vec::from_iter(
+            sentences.iter().take(2).flat_map(|sentence| [&*sentence.what, &*sentence.why]),
+        )
+        .join(" ")
     }
 
     /// The milliseconds for which it plays at normal speed. No deciding step may be skipped.
@@ -144,29 +166,31 @@ impl Played {
     }
 }
 
-fn lessons() -> impl Iterator<Item = Rc<Lesson>> {
-    lessons_named("")
+/// The lessons in the folders that `is_wanted`, without the translations, which have their language in their name.
+fn lessons_in(is_wanted: impl Fn(&str) -> bool) -> impl Iterator<Item = Rc<Lesson>> {
+    let is_original = |file: &PathBuf| !file.file_stem().unwrap().to_string_lossy().contains('.');
+    let files = files_below("lessons", "md").into_iter().filter(is_original);
+    files.filter(move |file| is_wanted(&file.parent().unwrap().to_string_lossy())).map(read)
 }
 
-fn lessons_named(end: &str) -> impl Iterator<Item = Rc<Lesson>> {
-    let read = |file| compile::read(&fs::read_to_string(file).unwrap()).ok();
-    // A translation has its language in its name.
-    let is_wanted = move |file: &std::path::PathBuf| {
-        let stem = file.file_stem().unwrap().to_string_lossy();
-        stem.ends_with(end) && !stem.contains('.')
+fn lesson(id: &str) -> Rc<Lesson> {
+    let is_it = |file: &PathBuf| {
+        file.file_stem()
+            .unwrap()
+            .to_string_lossy()
+            .split_once('-')
+            .is_some_and(|(_, own)| own == id)
     };
-    files_below("lessons", "md")
-        .into_iter()
-        .filter(is_wanted)
-        .filter_map(read)
-        .map(|source| Rc::new(source.lesson))
+    read(files_below("lessons", "md").into_iter().find(is_it).unwrap())
+}
+
+fn read(file: PathBuf) -> Rc<Lesson> {
+    Rc::new(compile::read(&fs::read_to_string(file).unwrap()).unwrap().lesson)
 }
 
 /// The stops of a part at which an action is a what-if, each with the index of its first passage.
 fn stops_of_part(lesson: &Rc<Lesson>, part: usize) -> Vec<Stop> {
-    let Ok((player, mut session)) = LessonPlayer::enter(lesson.clone(), part) else {
-        return Vec::new();
-    };
+    let (player, mut session): (_, Session) = LessonPlayer::enter(lesson.clone(), part).unwrap();
     let mut reading = Reading::new(player);
     let mut stops: Vec<Stop> = Vec::new();
 
@@ -203,6 +227,9 @@ fn stops_of_lectures() -> Vec<Stop> {
 
 #[derive(Default)]
 struct Sweep {
+    /// One move in this many is played, and `turn` counts the moves.
+    stride: u32,
+    turn: u32,
     findings: Findings,
     faults: Vec<String>,
     durations: Vec<u32>,
@@ -211,17 +238,52 @@ struct Sweep {
 }
 
 impl Sweep {
-    /// Plays a crash, an isolation and a cut link at each node, each of those undone again, and two crashes in a row.
+    /// A sweep that plays one move in `stride`. A larger budget plays more, and another seed plays other ones.
+    fn new(stride: u32) -> Sweep {
+        Sweep {
+            stride: stride.div_ceil(sweep::scaled(1)) | 1,
+            turn: sweep::seed(),
+            ..Sweep::default()
+        }
+    }
+
+    /// Plays a crash, an isolation, a pause and a cut link at each node, each of those undone again, two crashes in a row, and the
+    /// release of a lock. The stops and the nodes take turns, so that a small budget still reaches every lesson.
     fn stop(&mut self, stop: &Stop) {
-        let names = stop.session.world().cluster().names().to_vec();
-        for (index, name) in names.iter().enumerate() {
-            let next = &names[(index + 1) % names.len()];
-            let moves = [
+        let world = stop.session.world();
+        let names = world.cluster().names();
+        let is_idle = |node| {
+            world
+                .cluster()
+                .program(node)
+                .is_some_and(|program| ["client", "resource"].contains(&program.role))
+                && reading::shown(world, node, "lock") == "none"
+                && stop
+                    .session
+                    .world()
+                    .clients()
+                    .iter()
+                    .all(|(client, _)| world.cluster().client(client) != Some(node))
+        };
+
+        for (index, node) in world.cluster().nodes().enumerate().filter(|(_, node)| !is_idle(*node))
+        {
+            let (name, next) = (&names[index], &names[(index + 1) % names.len()]);
+            let mut moves = vec![
                 (format!("crash {name}"), vec![format!("restart {name}"), format!("crash {next}")]),
                 (format!("isolate {name}"), vec![format!("heal {name}-*")]),
+                (format!("pause {name}"), vec![format!("resume {name}")]),
                 (format!("cut {name}-{next}"), vec![format!("heal {name}-{next}")]),
             ];
+            if reading::shown(world, node, "lock") == "held" {
+                moves.push((format!("recipe {name} release"), Vec::new()));
+            }
+
             for (first, seconds) in moves {
+                self.turn += 1;
+                if !self.turn.is_multiple_of(self.stride) {
+                    continue;
+                }
                 let Some(played) = self.try_out(stop, &first) else { continue };
                 let later = stop.after(&first, &played);
                 seconds.iter().for_each(|second| drop(self.try_out(&later, second)));
@@ -271,21 +333,58 @@ impl Sweep {
     }
 }
 
-#[test]
-#[ignore = "a sweep: cargo xtask sweep"]
-fn a_fault_at_any_stop_of_a_core_lesson_gets_a_true_and_relevant_answer() {
-    let mut sweep = Sweep::default();
-    for lesson in lessons().filter(|lesson| is_core(&lesson.id)) {
-        let stops = (0..lesson.parts.len()).flat_map(|part| stops_of_part(&lesson, part));
-        stops.for_each(|stop| sweep.stop(&stop));
+/// Sweeps the lessons in some folders, and makes sure that each of them gets some answer.
+fn sweep_lessons(folders: impl Fn(&str) -> bool, stride: u32) {
+    let mut sweep = Sweep::new(stride);
+    for lesson in lessons_in(folders) {
+        let known = sweep.durations.len();
+        let parts =
+            Vec::from_iter((0..lesson.parts.len()).filter(|part| !lesson.has_multi_raft(*part)));
+        parts
+            .iter()
+            .flat_map(|part| stops_of_part(&lesson, *part))
+            .for_each(|stop| sweep.stop(&stop));
+        assert!(
+            parts.is_empty() || sweep.durations.len() > known,
+            "{} has had no what-if",
+            lesson.id
+        );
     }
     sweep.finish();
+}
+
+/// The folders whose lessons are swept by themselves. A what-if about a service or a load takes a hundred times as long.
+const SERVICES: &str = "in-the-wild";
+const SPEED: &str = "speed";
+const MULTI_RAFT: &str = "multi-raft";
+
+#[test]
+#[ignore = "a sweep: cargo xtask sweep"]
+fn a_fault_at_any_stop_of_a_protocols_lesson_gets_a_true_and_relevant_answer() {
+    sweep_lessons(
+        |folder| {
+            ![SERVICES, SPEED, "challenges", "lessons"].iter().any(|name| folder.ends_with(name))
+        },
+        9,
+    );
+}
+
+#[test]
+#[ignore = "a sweep: cargo xtask sweep"]
+fn a_fault_at_any_stop_of_a_services_lesson_gets_a_true_and_relevant_answer() {
+    sweep_lessons(|folder| folder.ends_with(SERVICES), 9);
+}
+
+#[test]
+#[ignore = "a sweep: cargo xtask sweep"]
+fn a_fault_at_any_stop_of_a_lesson_on_speed_gets_a_true_and_relevant_answer() {
+    sweep_lessons(|folder| folder.ends_with(SPEED), 9);
 }
 
 #[test]
 #[ignore = "a sweep: cargo xtask sweep"]
 fn a_fault_at_any_stop_of_a_lecture_gets_a_true_and_relevant_answer() {
-    let mut sweep = Sweep::default();
+    let mut sweep = Sweep::new(1);
     stops_of_lectures().iter().for_each(|stop| sweep.stop(stop));
     sweep.finish();
 }
@@ -293,33 +392,9 @@ fn a_fault_at_any_stop_of_a_lecture_gets_a_true_and_relevant_answer() {
 #[test]
 #[ignore = "a sweep: cargo xtask sweep"]
 fn a_fault_in_any_lab_gets_a_true_and_relevant_answer() {
-    let mut sweep = Sweep::default();
+    let mut sweep = Sweep::new(1);
     for protocol in super::PROTOCOLS {
         sweep.stop(&Stop::of_scenario(&format!("{}run 1s", fresh_text(protocol, 1, &[]))));
     }
     sweep.finish();
-}
-
-#[test]
-#[ignore = "a sweep: cargo xtask sweep"]
-fn a_crash_or_an_isolation_in_any_other_lesson_gets_a_whole_answer() {
-    let mut answers = 0;
-    for lesson in lessons().filter(|lesson| !is_core(&lesson.id)) {
-        for part in 0..lesson.parts.len() {
-            let Some(stop) = stops_of_part(&lesson, part).pop() else { continue };
-            let first = &stop.session.world().cluster().names()[0];
-            for line in ["crash leader".to_string(), format!("isolate {first}")] {
-                let Some(played) = stop.what_if(&line) else { continue };
-                let is_whole = |sentence: &&str| sentence.ends_with('.') && !sentence.contains('{');
-                assert!(
-                    played.sentences().iter().all(is_whole),
-                    "{}, {line}: {}",
-                    stop.name,
-                    played.text()
-                );
-                answers += 1;
-            }
-        }
-    }
-    assert!(answers > 200, "{answers}");
 }

@@ -343,7 +343,7 @@ fn a_client_is_told_about_the_node_that_it_has_asked() {
         (
             "cluster etcd 3; timeout A; run 1s; request watch /a as c2 to C; run 100ms; isolate C; request put /a 1 to A; run 1s",
             2,
-            "c2's watch has fallen behind. It is served by C, which cannot reach a majority",
+            "c2's watch has fallen behind, because C cannot reach a majority.",
         ),
     ];
     for (scenario, client, opening) in cases {

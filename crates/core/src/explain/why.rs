@@ -7,6 +7,7 @@ mod search;
 mod steps;
 mod violation;
 
+use super::what_if::Decided;
 use quorarium_engine::protocol::cluster::NodeId;
 use quorarium_engine::protocol::fact::Counted;
 use quorarium_engine::protocol::sort::sort_by_number;
@@ -117,6 +118,18 @@ pub(crate) fn with_blame(history: &History, about: About, blame: Option<&str>) -
         About::Headline => search.of_headline(blame)?,
     };
     Some(search.finish(why))
+}
+
+/// The disabled rules, unsafe quorums, lies and lost disks up to a step, in sentences.
+pub(crate) fn broken_assumptions(history: &History, step: u64) -> Option<String> {
+    Search::new(history).broken_assumptions(step)
+}
+
+/// Explains the headline of a what-if by the step that has decided it.
+pub(crate) fn of_what_if(history: &History, Decided { step, answer }: &Decided) -> Why {
+    let mut search = Search::new(history);
+    let why = search.answered(*step, answer.clone());
+    search.finish(why)
 }
 
 /// The quorums that elected the current leader and committed the last command, oldest first.

@@ -68,10 +68,15 @@ impl Run for Session {
         self.unstage();
 
         let asked = offer.asked_for.as_deref();
-        if offer.wording == Wording::Timed {
-            span = self.probe_latency(span, asked);
+        if offer.wording != Wording::Timed {
+            return self.play_out(span, asked);
         }
-        self.play_out(span, asked)
+
+        // If the leader changes, a write can be timed only after the election.
+        span = self.probe_latency(span, asked);
+        span = self.play_out(span, asked);
+        let timed = self.probe_latency(span, asked);
+        if timed == span { span } else { self.play_out(timed, asked) }
     }
 }
 

@@ -1,9 +1,9 @@
 //! Each server's copy of a service's data, in terms that fit both znodes and keys, and what the clients know about that data.
 
-use quorarium_engine::protocol::cluster::{Cluster, NodeId};
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::outcome::Outcome;
+use quorarium_engine::protocol::sort::sort_by_number;
 use quorarium_engine::protocol::time::Micros;
-use quorarium_engine::translation::tr;
 use std::rc::Rc;
 
 #[derive(Default)]
@@ -70,34 +70,20 @@ impl Copies {
         self.readers.iter().find(|reader| reader.client.index() == node)
     }
 
-    /// What a client finds under the key that has changed last, and which servers would still give it another answer.
-    pub(crate) fn outcome(&self, cluster: &Cluster) -> Outcome {
-        let latest = self.committed.iter().max_by_key(|item| item.changed);
-        let lingering = || self.servers.iter().find_map(|copy| copy.items.first());
-        let Some(key) = latest.or_else(lingering).map(|item| &item.key) else {
-            return Outcome::new(tr!("No key is left.")).or_still("");
-        };
+    /// The keys, starting with the one that has changed last, and the servers that would still give a client other answers.
+    pub(crate) fn outcomes(&self) -> Vec<Outcome> {
+        let mut items = Vec::from_iter(&self.committed);
+        sort_by_number(&mut items, |item| u64::MAX - item.changed);
+        let key = |item: &Item| Outcome::Key { key: item.key.clone(), value: item.value.clone() };
+        let mut all = Vec::from_iter(items.into_iter().map(key));
 
-        let changed = |items: &[Item]| Some(items.iter().find(|item| item.key == *key)?.changed);
+        let versions = |items: &[Item]| Vec::from_iter(items.iter().map(|item| item.changed));
         let stale =
-            self.servers.iter().filter(|copy| changed(&copy.items) != changed(&self.committed));
-        let stale = Vec::from_iter(stale.map(|copy| copy.server));
-        let reason = match stale.is_empty() {
-            true => String::new(),
-            false => tr!(
-                "The copy on {servers} is out of date, so a read there can be stale.",
-                servers = cluster.translated_list(stale.into_iter())
-            ),
-        };
-
-        let outcome = match latest.map(|item| &*item.value) {
-            None => Outcome::new(tr!("{key} has been deleted.", key)),
-            Some("") => {
-                Outcome::new(tr!("{key} exists.", key)).or_still(tr!("{key} still exists.", key))
-            }
-            Some(value) => Outcome::new(tr!("The value of {key} is {value}.", key, value))
-                .or_still(tr!("The value of {key} is still {value}.", key, value)),
-        };
-        outcome.because(reason)
+            self.servers.iter().filter(|copy| versions(&copy.items) != versions(&self.committed));
+        let stale: NodeSet = stale.map(|copy| copy.server).collect();
+        if !stale.is_empty() {
+            all.push(Outcome::StaleCopies(stale));
+        }
+        all
     }
 }

@@ -1,6 +1,7 @@
 //! Rules as data: the sentences of the papers that steps carry out.
 
 use super::assertion::Assertion;
+use super::outcome::Decision;
 
 /// One rule of a protocol, as the page, the tests and the docs show it.
 #[derive(Debug)]
@@ -28,6 +29,8 @@ pub struct Rule {
     pub counts: Option<Counts>,
     /// True if a leader that applies it steps down.
     pub ends_leadership: bool,
+    /// What it decides, if a what-if can give it as a reason.
+    pub decides: Option<Decision>,
     /// What its sentence and its reason claim.
     pub asserts: &'static [Assertion],
     /// True if its sentence claims that a message is sent. It is left out while that message waits for an fsync.
@@ -80,7 +83,8 @@ pub const fn safety(flags: &'static [&'static str], breaks: &'static str) -> Swi
 /// `line 2` of the pseudocode, from 0, `what` it does and `why`, with the step's facts in braces. A rule that decides
 /// by counting names the fact that holds the nodes; what a step `also` does stands for it only where nothing else does.
 /// `claims [is committed(index)]` lists what those sentences claim, as [`claims!`](crate::claims) does.
-/// A rule by which a leader steps down says `ends leadership`. All of them are `RULES`, in this order.
+/// A rule by which a leader steps down says `ends leadership`, and one that a what-if can give as a reason says what it
+/// `decides`. All of them are `RULES`, in this order.
 #[macro_export]
 macro_rules! rules {
     (
@@ -89,7 +93,8 @@ macro_rules! rules {
             $name:ident = $id:literal, $section:literal, $switch:expr, $says:literal, [$($step:literal),* $(,)?]
             $(, line $line:literal)? $(, what $what:literal)? $(, also $also:literal)? $(, why $why:literal)?
             $(, claims [$($claims:tt)*])?
-            $(, counts $nodes:ident through $through:ident: $decides:literal)? $(, ends $ended:ident)?;
+            $(, counts $nodes:ident through $through:ident: $decides:literal)? $(, ends $ended:ident)?
+            $(, decides $decision:ident)?;
         )*
     ) => {
         $(#[doc = $says] pub static $name: $crate::protocol::rule::Rule = $crate::protocol::rule::Rule {
@@ -108,6 +113,7 @@ macro_rules! rules {
                 through: &$through,
             })?]),
             ends_leadership: !stringify!($($ended)?).is_empty(),
+            decides: $crate::protocol::rule::optional(&[$($crate::protocol::outcome::Decision::$decision)?]),
             asserts: $crate::claims![$($($claims)*)?],
             describes_send: $crate::protocol::assertion::has_send($crate::claims![@all $($($claims)*)?]),
         };)*

@@ -22,7 +22,11 @@ fn check(stop: &Stop, line: &str, phrases: &[&str]) {
 #[test]
 fn a_closed_loop_keeps_its_throughput_until_it_needs_a_slow_follower_or_has_no_majority() {
     let stop = Stop::of_scenario(&format!("{CLUSTER}; set disk B 3ms; set clients 80; run 21ms"));
-    check(&stop, "crash B", &["Still 10,000 writes per second.", "still takes 8 ms"]);
+    check(
+        &stop,
+        "crash B",
+        &["The throughput is 10,000 writes per second.", "8 ms, as it would have anyway"],
+    );
     check(&stop, "crash C", &["Now 5,000 writes per second instead of 10,000.", "16 ms"]);
     check(&stop, "crash B; crash C", &["Nothing new can be decided", "The throughput is 0."]);
 }
@@ -34,18 +38,18 @@ fn an_election_interrupts_the_load() {
 }
 
 #[test]
-fn an_overloaded_cluster_gets_slower() {
+fn a_queue_that_was_growing_anyway_is_not_blamed_on_a_crash() {
     let stop = Stop::of_lesson("batch-and-pipeline", 6, "Writes arrive 20% faster");
-    check(&stop, "crash C", &["A write now takes", "faster than the cluster can commit"]);
+    check(&stop, "crash C", &["as it would have anyway", "faster than the cluster can commit"]);
 }
 
 #[test]
 fn a_single_write_waits_for_the_fastest_remaining_majority() {
     let stop = Stop::of_lesson("where-3-ms-go", 3, "without waiting for B");
-    check(&stop, "crash B", &["A write still takes 3 ms."]);
+    check(&stop, "crash B", &["A write takes 3 ms, as it would have anyway."]);
 
     let stop = Stop::of_lesson("how-many-nodes", 4, "");
-    check(&stop, "crash E", &["A write still takes 46 ms."]);
+    check(&stop, "crash E", &["A write takes 46 ms, as it would have anyway."]);
     check(&stop, "crash C", &["A write now takes 118 ms instead of 46 ms."]);
 
     let elsewhere = Stop::of_lesson("raft-reads", 1, "").what_if("crash B").unwrap().text();

@@ -2,13 +2,25 @@
 
 use super::{Played, Stop, relevance, truth};
 use quorarium_core::explain::stall::Writer;
+use quorarium_core::playthrough::Playthrough;
+use quorarium_core::scenario::parse::parse_statement;
+use quorarium_core::scenario::presets;
+use quorarium_core::session::opening::open::open_scenario;
 use quorarium_engine::protocol::cluster::{ClientId, NodeId};
 use quorarium_engine::protocol::time::Micros;
 
 const RAFT: &str = "cluster raft 3; timers manual; network manual; timeout A; settle";
 
+/// A and C have chosen y←2, which B lacks. B times out before A does.
+pub const ONLY_ON_A_AND_C: &str = "cluster multi-paxos 3; set latency 5ms; set election-timeout A 280ms; set election-timeout B 200ms; \
+    set election-timeout C 150ms; run 300ms; request x=1; run 100ms; cut B-C; request y=2; run 70ms";
+
+/// c1 holds the lock, and c2 and c3 wait.
+pub const ETCD_QUEUE: &str = "cluster etcd 3; timeout A; run 100ms; recipe c1 lock /locks/job; run until c1.lock = held; \
+    recipe c2 lock /locks/job; run 200ms; recipe c3 lock /locks/job; run 200ms";
+
 /// Makes the moves one after the other, each to its outcome, and returns the last what-if.
-fn play(mut stop: Stop, moves: &[&str]) -> Played {
+pub fn play(mut stop: Stop, moves: &[&str]) -> Played {
     let (last, earlier) = moves.split_last().unwrap();
     for line in earlier {
         stop = stop.after(line, &stop.what_if(line).expect(line));
@@ -62,11 +74,15 @@ fn a_former_leader_that_returns_steps_down_and_loses_its_unconfirmed_entry() {
 #[test]
 fn a_write_is_lost_only_once_it_can_no_longer_be_committed() {
     let stop = || Stop::of_lesson("zab-overview", 2, "C adds it to its log");
-    check(stop(), &["crash C"], &["B leads without Ann's write, which is only on C."]);
+    check(
+        stop(),
+        &["crash C"],
+        &["Ann's write is stored on C", "B was elected by A and B, and none of them had"],
+    );
     check(stop(), &["crash C", "restart C"], &["Ann's write is lost.", "C follows B"]);
 
     let sent = format!("{RAFT}; request x=1; drop all");
-    check(Stop::of_scenario(&sent), &["crash A"], &["x←1 is lost.", "elected without it"]);
+    check(Stop::of_scenario(&sent), &["crash A"], &["x←1 is lost.", "none of them had x←1"]);
     check(
         Stop::of_scenario(&sent),
         &["crash B; crash C"],
@@ -79,7 +95,7 @@ fn paxos_names_an_adoption_and_a_retry() {
     check(
         Stop::of_lesson("paxos-overview", 4, ""),
         &["propose P2 ben"],
-        &["\"ann\" stays chosen.", "P2 wanted \"ben\", but a promise reported \"ann\""],
+        &["\"ann\" stays chosen.", "P2 wanted \"ben\", but A1's promise reported \"ann\""],
     );
     check(
         Stop::of_lesson("paxos-keep-the-value", 3, ""),
@@ -90,7 +106,11 @@ fn paxos_names_an_adoption_and_a_retry() {
 
 #[test]
 fn one_cut_link_lets_a_follower_depose_the_leader() {
-    check(after_the_booking(), &["cut B-C"], &["The cluster does not settle", "cannot hear from"]);
+    check(
+        after_the_booking(),
+        &["cut B-C"],
+        &["The cluster does not settle", "could not hear from"],
+    );
 }
 
 #[test]
@@ -99,11 +119,7 @@ fn a_node_that_returns_or_joins_catches_up() {
     check(
         after_the_booking(),
         &["add D"],
-        &[
-            "The membership change is complete",
-            "D catches up, and becomes a voter.",
-            "three of four",
-        ],
+        &["The membership change is complete", "the voters are A, B, C and D.", "three of four"],
     );
 }
 
@@ -125,14 +141,14 @@ fn a_membership_change_is_completed_or_rolled_back_or_cannot_finish() {
         complete.contains("The membership change is complete: the voters are A, D and E."),
         "{complete}"
     );
-    assert!(complete.contains("B was removed, but does not know it."), "{complete}");
+    assert!(complete.contains("B was removed, and gets no heartbeats"), "{complete}");
     let lost = told(during("; drop all"), "crash A");
     assert!(
         lost.starts_with("The membership change is rolled back: the voters are A, B and C."),
         "{lost}"
     );
     let stuck = told(during(""), "crash B; crash C");
-    assert!(stuck.contains("cannot finish: A has only 1 of 3 old members."), "{stuck}");
+    assert!(stuck.contains("The membership change cannot finish."), "{stuck}");
     let unchanged = told(Stop::of_scenario(RAFT), "crash C");
     assert!(!unchanged.contains("membership"), "{unchanged}");
 }
@@ -164,7 +180,7 @@ fn a_person_books_in_their_own_name_at_the_node_that_they_are_talking_to() {
 #[test]
 fn a_node_that_times_out_learns_why_it_is_not_elected() {
     let stop = Stop::of_lesson("raft-overview", 4, "B restarts, too far behind");
-    check(stop, &["timeout B"], &["B times out, but is not elected.", "denies its vote"]);
+    check(stop, &["timeout B"], &["B times out, but is not elected.", "A has already voted for C"]);
 }
 
 #[test]
@@ -178,7 +194,7 @@ fn a_register_says_where_the_booking_is() {
     check(
         Stop::of_lesson("raft-overview", 1, ""),
         &["crash A"],
-        &["Only A, now down, has seat←ann.", "no client gets a reply"],
+        &["No node is running", "seat←ann is only on A."],
     );
 }
 
@@ -199,7 +215,7 @@ fn a_lock_passes_on_when_its_holders_session_expires() {
     check(
         Stop::of_scenario(queue),
         &["crash leader"],
-        &["c1 still holds the lock.", "is the new leader."],
+        &["c1 still holds the lock.", "has restarted the timer of every session."],
     );
     check(
         Stop::of_lesson("zookeeper-recipes", 2, ""),
@@ -244,7 +260,7 @@ fn a_participant_that_has_voted_yes_is_blocked_without_its_coordinator() {
     check(
         Stop::of_scenario(voted),
         &["crash C1", "restart C1"],
-        &["The transaction aborts.", "no commit record"],
+        &["The transaction aborts.", "a start record but no decision"],
     );
 }
 
@@ -275,7 +291,7 @@ fn a_write_that_was_just_confirmed_survives_its_leader() {
     check(
         Stop::of_lesson("zab-overview", 3, ""),
         &["isolate C"],
-        &["Ann's write survives, because A has it too.", "A is the new leader."],
+        &["Ann's write still stands.", "every new leader has to have it", "A is the new leader."],
     );
 }
 
@@ -286,8 +302,8 @@ fn an_error_does_not_hide_whether_a_services_write_is_committed() {
         race(),
         &["crash A"],
         &[
-            "The value of /owner is Ann.",
             "Ann's write is committed, although Ann sees only",
+            "The value of /owner is Ann.",
             "Ben's write is not committed",
         ],
     );
@@ -313,7 +329,7 @@ fn the_node_that_the_reader_has_touched_comes_before_what_has_not_changed() {
     check(
         Stop::of_lesson("etcd-watches-leases", 2, "B is cut off"),
         &["timeout C"],
-        &["C times out, but is not elected.", "still hear from A"],
+        &["C times out, but is not elected.", "As far as A knows, it is still the leader."],
     );
 }
 
@@ -331,7 +347,8 @@ fn a_dropped_message_is_sent_again_or_breaks_a_connection() {
 #[test]
 fn a_client_that_returns_too_late_has_lost_its_place_in_the_queue() {
     let phrases = [
-        "Ben's session has expired, so Ben has to queue for the lock again.",
+        "Ben has a new session, and has to queue for the lock again.",
+        "Ben's session has expired",
         "Ann still holds the lock.",
     ];
     let stop = Stop::of_lesson("zookeeper-fencing", 1, "Ben waits");
@@ -341,13 +358,20 @@ fn a_client_that_returns_too_late_has_lost_its_place_in_the_queue() {
 #[test]
 fn a_new_leader_fills_a_gap_with_a_no_op() {
     let gap = "cluster multi-paxos 3; timers manual; timeout A; settle; request x=1; drop all; request y=2 as c2; settle";
-    check(Stop::of_scenario(gap), &["crash A"], &["x←1 is lost.", "filled its gap with a no-op"]);
+    check(Stop::of_scenario(gap), &["crash A"], &["x←1 is lost.", "none reported x←1"]);
+    assert!(
+        play(Stop::of_scenario(gap), &["crash A"]).why().contains("proposes a no-op in slot 1")
+    );
 }
 
 #[test]
 fn with_pre_vote_one_cut_link_deposes_no_leader() {
     let stop = Stop::of_scenario("cluster etcd 3; timeout A; run 1s");
-    check(stop, &["cut A-C"], &["Two of three servers are still a majority.", "gets no votes"]);
+    check(
+        stop,
+        &["cut A-C"],
+        &["Two of three servers are still a majority.", "gets too few votes"],
+    );
 }
 
 #[test]
@@ -369,7 +393,7 @@ fn a_write_is_turned_away_or_lost_for_the_protocols_own_reason() {
     );
 
     let stale = Stop::of_scenario(&format!("{RAFT}; isolate A"));
-    check(stale, &["request x=1 to A"], &["x←1 is lost.", "A could not reach a majority"]);
+    check(stale, &["request x=1 to A"], &["x←1 is lost.", "A cannot reach B and C"]);
 }
 
 #[test]
@@ -382,13 +406,16 @@ fn a_services_client_is_not_said_to_have_more_than_it_has() {
     );
 
     let owner = Stop::of_scenario("cluster etcd 3; run 1s; request put /owner c1; run 100ms");
-    check(owner, &["crash c1"], &["The value of /owner is still c1.", "What c1 has written stays"]);
+    check(
+        owner,
+        &["crash c1"],
+        &["The value of /owner is still c1.", "no lease or session ties it to c1"],
+    );
 }
 
 #[test]
 fn a_timeout_that_the_storys_slow_messages_have_caused_names_them() {
-    let stop = super::stops_of_part(&super::lessons_named("paxos-two-phases").next().unwrap(), 0)
-        .remove(1);
+    let stop = super::stops_of_part(&super::lesson("paxos-two-phases"), 0).remove(1);
     check(stop, &["drop P1->A1"], &["\"ann\" is chosen.", "The messages to A4 and A5 were slow"]);
 }
 
@@ -413,4 +440,30 @@ fn in_the_lessons_on_locks_keys_and_pods_the_answer_is_about_those() {
             );
         }
     }
+}
+
+/// The version that stored this record sent its request right after the isolation, and its links have that run.
+#[test]
+fn a_stored_what_if_opens_on_the_run_that_was_stored_with_it() {
+    let frozen = include_str!("../../../data/frozen/what-if-1.txt");
+    let mut run =
+        open_scenario(presets::named("raft", "lecture-replication").unwrap().text).unwrap().session;
+    run.seek(24);
+    let mut first = Playthrough::of_story("");
+    first.act(&parse_statement("crash S5").unwrap(), &mut run).unwrap();
+    first.ask_for_outcome(&run);
+    first.play_outcome(&mut run);
+    for line in ["isolate S4", "request x=3", "step 10"] {
+        run.perform(&parse_statement(line).unwrap()).unwrap();
+    }
+
+    let mut again = Playthrough::of_story("");
+    assert!(again.resume_what_if(frozen.trim().strip_prefix("what-if=").unwrap(), &mut run));
+    again.play_outcome(&mut run);
+    let told = again.answer(&run).unwrap();
+    assert_eq!(
+        (run.position(), &*told.headline),
+        (60, "Three of five nodes are still a majority.")
+    );
+    assert!(told.details[0].contains("x←3, which is committed"), "{told:?}");
 }

@@ -1,201 +1,384 @@
-//! Reads what each sentence of an answer claims, and checks that against the nodes.
+//! Judges the claim of each finding by the nodes. No match has a wildcard, so a new kind of claim does not compile without its check.
 //!
 //! An election and a commit also go to the protocol's own oracle, as [`claims`].
 
 use super::super::texts::Text;
-use super::Played;
-use super::relevance::{can_talk, is_up, leads, log, quorum, reach, voters};
+use super::reading::*;
+use super::{Played, reasons, services};
+use quorarium_core::explain::what_if::Finding;
+use quorarium_core::explain::what_if::claim::{
+    Baseline, Claim, OfCluster, OfNode, OfSpeed, OfValue, Repair, Write, WriteFate,
+};
+use quorarium_core::lesson::player::perform;
 use quorarium_engine::protocol::assertion::Assertion;
-use quorarium_engine::protocol::cluster::NodeId;
-use quorarium_engine::protocol::command::{Reply, written};
+use quorarium_engine::protocol::cluster::{ClientId, NodeId, NodeSet};
+use quorarium_engine::protocol::command::{CommandKind, Reply};
+use quorarium_engine::protocol::consequence::Consequence;
 use quorarium_engine::protocol::inspect::LogCell;
+use quorarium_engine::protocol::time::Micros;
 use quorarium_engine::protocol::value::Value;
+
+use quorarium_engine::sim::event::EventKind;
 use quorarium_engine::sim::world::World;
-
-/// The steps for which a repaired cluster runs, to see whether it commits a write that was called lost.
-const REPAIR_STEPS: usize = 600;
-
-type Check = fn(&Played, &[&str]) -> bool;
-
-/// The sentences, with `{}` for each word that varies. The first that fits is checked.
-const SENTENCES: &[(&str, Check)] = &[
-    ("{}: {} of {} servers are down.", |played, words| {
-        down(played) == (number(words[1]), number(words[2]))
-    }),
-    ("{}: {} of {} nodes are down.", |played, words| {
-        down(played) == (number(words[1]), number(words[2]))
-    }),
-    ("{}: {} of {} acceptors are down.", |played, words| {
-        down(played) == (number(words[1]), number(words[2]))
-    }),
-    ("The membership change is {}: the voters are {}.", |played, words| {
-        let members = played.world().membership();
-        let named = list(words[1]).map(|name| played.node(name));
-        !members.is_joint() && named.eq(members.voters.iter())
-    }),
-    ("{}: every {} is down.", |played, _| down(played).0 == down(played).1),
-    ("{}: no {} can reach a {}.", |played, _| {
-        !played.world().cluster().nodes().any(|node| {
-            leads(played.world(), node)
-                && is_up(played.world(), node)
-                && reach(played.world(), node) >= quorum(played.world())
-        })
-    }),
-    ("To test the cluster, {} sends {}, which is not {}.", |played, words| {
-        !played.is_committed(words[1])
-    }),
-    ("To test the cluster, {} sends {}, which is {}.", |played, words| {
-        played.is_committed(words[1])
-    }),
-    ("To test the cluster, {} proposes {}.", |played, _| played.span.probe.is_some()),
-    ("{} of {} {} are still a {}.", |played, words| {
-        let world = played.world();
-        let has_reach = |node| is_up(world, node) && reach(world, node) == number(words[0]);
-        number(words[0]) >= quorum(world)
-            && voters(world).len() == number(words[1])
-            && world.cluster().nodes().any(has_reach)
-    }),
-    ("{} still leads, and reaches every node.", |played, words| {
-        played.leads(words[0])
-            && reach(played.world(), played.node(words[0])) == voters(played.world()).len()
-    }),
-    ("{} is the new {}.", |played, words| {
-        played.leads(words[0]) && played.before.leader() != Some(played.node(words[0]))
-    }),
-    ("{} is elected as the {}.", |played, words| played.leads(words[0])),
-    ("{} is elected again.", |played, words| {
-        played.leads(words[0]) && played.before.leader() == Some(played.node(words[0]))
-    }),
-    ("{} still believes that it leads, but cannot reach a {}.", |played, words| {
-        played.leads(words[0]) && !played.has_quorum(words[0])
-    }),
-    ("{} has not heard of the election, and still believes that it leads.", |played, words| {
-        played.leads(words[0]) && played.world().leader() != Some(played.node(words[0]))
-    }),
-    ("{} cannot reach a {}, and has stepped down.", |played, words| {
-        !played.leads(words[0]) && !played.has_quorum(words[0])
-    }),
-    ("{} cannot reach a {}, so its proposal cannot finish.", |played, words| {
-        !played.has_quorum(words[0])
-    }),
-    ("{} cannot hear from {}, {}.", |played, words| {
-        !can_talk(played.world(), played.node(words[0]), played.node(words[1]))
-    }),
-    ("{} could not hear from {}, {}.", |played, words| {
-        !can_talk(played.world(), played.node(words[0]), played.node(words[1]))
-    }),
-    (
-        "{} kept starting elections while it was cut off, so its return deposed {}.",
-        |played, words| {
-            let epoch = |name| played.before.status(played.node(name)).map(|status| status.epoch);
-            epoch(words[0]) > epoch(words[1])
-        },
-    ),
-    ("{} steps down, and its unconfirmed entry is overwritten.", |played, words| {
-        played.has_stepped_down(words[0]) && played.has_lost_entry(words[0])
-    }),
-    ("{} steps down, and catches up.", |played, words| {
-        played.has_stepped_down(words[0]) && played.has_caught_up(words[0])
-    }),
-    ("{} steps down, and follows {}.", |played, words| {
-        played.has_stepped_down(words[0]) && played.follows(words[0], words[1])
-    }),
-    ("{} follows {}, and its unconfirmed entry is overwritten.", |played, words| {
-        played.follows(words[0], words[1]) && played.has_lost_entry(words[0])
-    }),
-    ("{} follows {}, and catches up.", |played, words| {
-        played.follows(words[0], words[1]) && played.has_caught_up(words[0])
-    }),
-    ("{} is back, and follows {}.", |played, words| played.follows(words[0], words[1])),
-    ("{}, which led before, now follow {}.", |played, words| {
-        list(words[0]).all(|name| played.follows(name, words[1]))
-    }),
-    ("It has learned that {} won a later election.", |played, words| played.leads(words[0])),
-    ("{} has sent it the entries that it missed.", |played, words| played.leads(words[0])),
-    ("{} crashed before it could reply.", |played, words| {
-        !is_up(played.world(), played.node(words[0]))
-    }),
-    ("{} sent it to {}, which is down.", |played, words| {
-        !is_up(played.world(), played.node(words[1]))
-    }),
-    ("It was never {}, and the new leader was elected without it.", |played, _| {
-        played.world().leader().is_some()
-    }),
-    ("{} survives, because {} has it too.", |played, words| {
-        played.is_committed(words[0]) && played.holders(words[0]).contains(&played.node(words[1]))
-    }),
-    ("{} leads without {}, which is only on {}.", |played, words| {
-        played.leads(words[0]) && played.is_only_on(words[1], words[2])
-    }),
-    ("{} is stored on {}, but is not {}.", |played, words| played.is_only_on(words[0], words[1])),
-    ("\"{}\" is chosen, but no node knows it.", |played, words| played.is_chosen(words[0])),
-    ("\"{}\" is chosen.", |played, words| played.is_chosen(words[0])),
-    ("\"{}\" stays chosen.", |played, words| played.is_chosen(words[0])),
-    ("No value is chosen.", |played, _| played.world().global("chosen") == Some(Value::None)),
-    (
-        "{} wanted \"{}\", but a promise reported \"{}\", so it had to adopt that value.",
-        |played, words| {
-            let value = |name| {
-                played.world().variable(played.node(words[0]), name).map(|value| value.to_string())
-            };
-            value("own").as_deref() == Some(words[1]) && value("value").as_deref() == Some(words[2])
-        },
-    ),
-    ("The cluster has a {} again, so it can go on.", |played, _| {
-        played
-            .world()
-            .cluster()
-            .nodes()
-            .any(|node| reach(played.world(), node) >= quorum(played.world()))
-    }),
-    ("{} is rejected.", |played, words| played.holders(words[0]).is_empty()),
-    ("{} is lost.", |played, words| played.is_lost(words[0])),
-    ("{} are lost.", |played, words| list(words[0]).all(|write| played.is_lost(write))),
-    ("{} are not {}.", |played, words| list(words[0]).all(|write| !played.is_committed(write))),
-    ("{} takes effect, but {} gets no confirmation.", |played, words| {
-        played.is_committed(words[0])
-    }),
-    ("{} is {}, but {} gets no confirmation.", |played, words| played.is_committed(words[0])),
-    ("{} take effect.", |played, words| list(words[0]).all(|write| played.is_committed(write))),
-    ("{} still stands.", |played, words| played.is_committed(words[0])),
-    ("{} stays committed.", |played, words| {
-        words[0] == "The transaction" || played.is_committed(words[0])
-    }),
-    ("{} stays chosen.", |played, words| played.is_committed(words[0])),
-    ("{} is committed.", |played, words| played.is_committed(words[0])),
-    ("{} is chosen.", |played, words| played.is_committed(words[0])),
-    ("{} is confirmed.", |played, words| played.is_committed(words[0])),
-    ("{} are committed.", |played, words| list(words[0]).all(|write| played.is_committed(write))),
-    ("{} are chosen.", |played, words| list(words[0]).all(|write| played.is_committed(write))),
-    ("The transaction commits.", |played, _| played.has_status("aborted").is_empty()),
-    ("The transaction aborts.", |played, _| played.has_status("committed").is_empty()),
-    ("{} blocked, and {}.", |played, words| {
-        let nodes = words[0].trim_end_matches(" is").trim_end_matches(" are");
-        list(nodes).all(|name| played.has_status("prepared").contains(&played.node(name)))
-    }),
-];
+use quorarium_engine::wording::sentences;
 
 pub fn faults(played: &Played) -> Vec<String> {
     let mut faults = Vec::new();
-    let sentences = played.sentences();
-    if sentences.len() > 3
-        || sentences.iter().any(|sentence| !sentence.ends_with('.') || sentence.contains('{'))
+    let is_whole = |sentence: &&str| sentence.ends_with(['.', '"']) && !sentence.contains('{');
+    if sentences(&played.told.details.join(" ")).count() > 2
+        || !played.sentences().iter().all(is_whole)
     {
         faults.push("the answer is not a headline and at most two sentences".to_string());
     }
+    faults.extend(played.told.findings.iter().flat_map(|finding| of_finding(played, finding)));
+    faults
+}
 
-    // Once a guarantee is broken, "committed" and "leader" no longer mean one thing.
-    if !played.world().breaches().is_empty() {
-        return faults;
+pub fn of_finding(played: &Played, finding: &Finding) -> Vec<String> {
+    let mut faults = Vec::new();
+    if !is_true(played, finding) {
+        faults.push(format!("this is false: {:?}", finding.claim));
     }
-    for sentence in clauses(played) {
-        let fits =
-            SENTENCES.iter().find_map(|(pattern, check)| Some((words(pattern, &sentence)?, check)));
-        if fits.is_some_and(|(words, check)| !check(played, &words)) {
-            faults.push(format!("this is false: {sentence}"));
+    if finding.decided.is_some_and(|cited| {
+        played.event(cited.step).citations.iter().all(|own| own.rule != cited.rule)
+    }) {
+        faults.push(format!("the deciding step does not cite its rule: {:?}", finding.claim));
+    }
+    let wrong = finding.reasons.iter().filter(|reason| !reasons::is_true(played, finding, reason));
+    faults.extend(
+        wrong.map(|reason| format!("this is no reason: {reason:?} for {:?}", finding.claim)),
+    );
+    faults
+}
+
+fn is_true(played: &Played, finding: &Finding) -> bool {
+    let world = played.world();
+    match &finding.claim {
+        Claim::Cluster(claim) => of_cluster(played, claim),
+        Claim::Node(node, claim) => of_node(played, *node, claim),
+        Claim::Writes(writes, fate) => writes.iter().all(|write| of_write(played, write, *fate)),
+        Claim::Value(claim) => of_value(played, claim),
+        Claim::Call { client, reply, is_committed: is_claimed } => {
+            let state = world.clients().get(*client).unwrap();
+            let commits = |world: &World| {
+                world
+                    .decided()
+                    .iter()
+                    .filter(|cell| cell.label == state.operation.to_string())
+                    .count()
+            };
+            let is_deployed = *client == ClientId::KUBECTL
+                && world
+                    .global("replicas")
+                    .is_some_and(|replicas| replicas != Value::Map(Default::default()));
+            let has_committed =
+                is_deployed || commits(world) > commits(&played.world_at(state.sent_in - 1));
+            state.heard.clone().filter(|heard| !matches!(heard, Reply::NotLeader(_))) == *reply
+                && is_claimed.is_none_or(|is_claimed| is_claimed == has_committed)
+        }
+        Claim::StaleRead(client) => {
+            let is_own = |what: &Consequence| matches!(what, Consequence::StaleRead(read) if read.client == *client && read.read != read.current);
+            played
+                .world_at(finding.step.unwrap())
+                .consequences()
+                .recent()
+                .iter()
+                .any(|noticed| is_own(&noticed.what))
+        }
+        // What is not called news is said to be "still" so.
+        Claim::Declared(outcome) => {
+            services::is_seen(world, outcome)
+                && (finding.is_news() || services::was_seen(&played.before, outcome))
+        }
+        Claim::Service(claim) => services::is_true(played, finding, claim),
+        Claim::Speed(claim) => of_speed(played, *claim),
+    }
+}
+
+fn elections(played: &Played) -> Vec<NodeId> {
+    let records = (played.span.from + 1..=played.session.position())
+        .filter_map(|step| played.session.record(step));
+    records.filter(|record| record.elected).map(|record| NodeId(record.node)).collect()
+}
+
+fn of_cluster(played: &Played, claim: &OfCluster) -> bool {
+    let (before, world) = (&played.before, played.world());
+    let is_configuration = |cell: &LogCell| cell.kind == CommandKind::Configuration;
+    match *claim {
+        OfCluster::Violated(invariant) => {
+            world.breaches().iter().any(|breach| breach.invariant == invariant)
+        }
+        OfCluster::NoQuorum { down } => {
+            let center = world.deciding_node().unwrap_or_default();
+            let crashed =
+                voters(world, center).iter().filter(|node| world.host(*node).process.is_none());
+            !can_decide(world) && down.is_none_or(|down| down == crashed.count())
+        }
+        OfCluster::AllDown => {
+            world.cluster().nodes().all(|node| world.host(node).process.is_none())
+        }
+        OfCluster::NoLeader => {
+            let is_current = |node| {
+                world.cluster().nodes().all(|peer| {
+                    !can_talk(world, node, peer)
+                        || world.status(peer).map(|status| status.epoch)
+                            <= world.status(node).map(|status| status.epoch)
+                })
+            };
+            !world.cluster().nodes().any(|node| {
+                leads(world, node)
+                    && is_up(world, node)
+                    && has_quorum(world, node)
+                    && is_current(node)
+            })
+        }
+        OfCluster::Churn => {
+            let mut later = world.clone();
+            (0..20_000)
+                .map_while(|_| later.advance(false))
+                .filter(|event| event.elected)
+                .nth(2)
+                .is_some()
+        }
+        OfCluster::QuorumBack => !can_decide(before) && can_decide(world),
+        OfCluster::StillQuorum { center, reached: claimed, all } => {
+            claimed == reached(world, center)
+                && all == voters(world, center).len()
+                && has_quorum(world, center)
+                && can_decide(before)
+        }
+        OfCluster::Members { voters, is_rolled_back } => {
+            let members = world.membership();
+            let committed =
+                |world: &World| world.decided().into_iter().filter(is_configuration).count();
+            let is_agreed = world
+                .cluster()
+                .nodes()
+                .filter(|node| leads(world, *node))
+                .all(|node| world.membership_at(node).all_voters() == voters);
+            !members.is_joint()
+                && members.voters == voters
+                && is_agreed
+                && is_rolled_back == (committed(world) == committed(before))
+        }
+        OfCluster::QuorumSize { needed, all } => {
+            let (center, some) = (world.deciding_node().unwrap_or_default(), |count| {
+                world.voters().iter().take(count).collect()
+            });
+            all == world.voters().len()
+                && is_quorum(world, center, some(needed), false)
+                && !is_quorum(world, center, some(needed - 1), false)
+        }
+        OfCluster::Refused(cited) => {
+            let members = |step| played.world_at(step).membership().all_voters();
+            played.event(cited.step).kind == EventKind::Refuse
+                && members(cited.step) == members(cited.step - 1)
+        }
+        OfCluster::MembersPending(node) => {
+            let entry = log(world, node).into_iter().rfind(is_configuration).unwrap();
+            !entry.committed || world.membership_at(node).is_joint()
+        }
+        // The protocol's own oracle judges every headline on the way.
+        OfCluster::Headline => played.told.headline == played.session.headline().1,
+    }
+}
+
+fn of_node(played: &Played, node: NodeId, claim: &OfNode) -> bool {
+    let (before, world) = (&played.before, played.world());
+    let follows =
+        |node, leader| leads(world, leader) && !leads(world, node) && can_talk(world, leader, node);
+    let committed = |world: &World, node| world.last_committed(node);
+    match *claim {
+        OfNode::Elected { former } => {
+            leads(world, node) && former == before.leader() && !elections(played).is_empty()
+        }
+        OfNode::StaleLeader => leads(world, node) && world.leader() != Some(node),
+        OfNode::SteppedDown => {
+            leads(before, node) && !leads(world, node) && !has_quorum(world, node)
+        }
+        OfNode::Defeated => {
+            !leads(world, node)
+                && world
+                    .node_view(node)
+                    .and_then(|view| view.proposal)
+                    .is_none_or(|proposal| !proposal.is_done)
+        }
+        OfNode::Returned { leader, steps_down, log: repair, others } => {
+            let identity = |cell: LogCell| (cell.index, cell.label, cell.number);
+            let kept = Vec::from_iter(log(world, node).into_iter().map(identity));
+            let is_repaired = match repair {
+                Repair::None => true,
+                Repair::CaughtUp => {
+                    committed(world, node) >= committed(before, leader)
+                        && committed(world, node) > committed(before, node)
+                }
+                Repair::Overwritten { .. } => played.ever(|past| {
+                    let decided = Vec::from_iter(past.decided().into_iter().map(identity));
+                    log(past, node)
+                        .into_iter()
+                        .map(identity)
+                        .any(|cell| !kept.contains(&cell) && !decided.contains(&cell))
+                }),
+            };
+            (others | node.into()).iter().all(|node| follows(node, leader))
+                && (!steps_down || leads(before, node))
+                && is_repaired
+        }
+        OfNode::LeftBehind { leader, has_timed_out } => {
+            let role = |world: &World| world.status(node).map(|status| status.role);
+            let is_so = if has_timed_out {
+                role(world) != role(before)
+            } else {
+                log(world, node).last().map(|cell| cell.index)
+                    < log(world, leader).last().map(|cell| cell.index)
+            };
+            world.links().is_cut(leader, node)
+                && leads(world, leader)
+                && !leads(world, node)
+                && is_so
+        }
+        OfNode::Recovered { leader, has_reconnected } => {
+            follows(node, leader)
+                && log(world, node).len() >= log(world, leader).len()
+                && has_reconnected == world.is_connection((node, leader))
+        }
+        OfNode::Restarted => is_up(world, node) && played.ever(|past| !is_up(past, node)),
+        OfNode::Remembers(ref value) => {
+            holders_of(before, value).contains(node) && holders_of(world, value).contains(node)
+        }
+        OfNode::Learns { commits, all } => all.iter().all(|node| {
+            let status = |world: &World| {
+                world
+                    .node_view(node)
+                    .or_else(|| world.disk_view(node))
+                    .and_then(|view| Some(view.transaction?.participant?.status))
+            };
+            status(world) != status(before)
+                && shown(world, node, "status") == if commits { "committed" } else { "aborted" }
+        }),
+        OfNode::Exits(all) => all
+            .iter()
+            .all(|node| before.host(node).process.is_some() && world.host(node).process.is_none()),
+    }
+}
+
+fn of_write(played: &Played, Write { label, call }: &Write, fate: WriteFate) -> bool {
+    let world = played.world();
+    let client = call.and_then(|call| {
+        world.clients().get(call.client).filter(|state| state.sequence == call.sequence)
+    });
+    let is_waiting = client.is_some_and(|client| client.heard.is_none());
+    match fate {
+        WriteFate::Committed { is_confirmed } => {
+            is_committed(world, label) && is_confirmed != is_waiting
+        }
+        WriteFate::Stands => {
+            is_committed(&played.before, label) && !holders_of(world, label).is_empty()
+        }
+        WriteFate::Stored(nodes) => {
+            !is_committed(world, label) && is_within(nodes, holders_of(world, label))
+        }
+        WriteFate::Lost => played.repaired().all(|session| !is_committed(session.world(), label)),
+        WriteFate::Overwritten { node, was_confirmed } => {
+            played.ever(|past| holders_of(past, label).contains(node))
+                && !holders_of(world, label).contains(node)
+                && was_confirmed == played.ever(|past| is_committed(past, label))
+        }
+        WriteFate::Rejected => holders_of(world, label).is_empty() && !is_committed(world, label),
+        WriteFate::Missing => is_waiting && !is_committed(world, label),
+        WriteFate::Probe { is_committed: is_claimed } => {
+            is_claimed == is_committed(world, label)
+                && client.is_some_and(|client| played.span.probe <= Some(client.sent_in))
         }
     }
-    faults
+}
+
+fn of_value(played: &Played, claim: &OfValue) -> bool {
+    let world = played.world();
+    let chosen = world.global("chosen").unwrap_or(Value::None);
+    match claim {
+        OfValue::Chosen { value, is_known } => {
+            let knows = |node| {
+                world.node_view(node).is_some_and(|view| {
+                    view.log.iter().any(|cell| cell.committed)
+                        || view.proposal.is_some_and(|proposal| proposal.is_done)
+                })
+            };
+            chosen.to_string() == *value && *is_known == world.cluster().nodes().any(knows)
+        }
+        OfValue::NothingChosen { holders: nodes } => {
+            chosen == Value::None && is_within(*nodes, holders(world, |_| true))
+        }
+        OfValue::Probe { proposer, value } => {
+            played.event(played.span.probe.unwrap()).kind == EventKind::Propose
+                && shown(world, *proposer, "own") == *value
+        }
+        OfValue::Copies { label, holders } => {
+            *holders == holders_of(world, label) && *holders != NodeSet::default()
+        }
+        OfValue::Diverged(kept @ [(_, one), (_, other)]) => {
+            let key = |label: &String| label.split('=').next().map(String::from);
+            one != other
+                && key(one) == key(other)
+                && kept.iter().all(|(node, label)| holders_of(world, label).contains(*node))
+        }
+    }
+}
+
+fn of_speed(played: &Played, claim: OfSpeed) -> bool {
+    let world = played.world();
+    let mut undisturbed = played.session.copy();
+    undisturbed.seek(played.span.from);
+    let mut lines = vec!["timers auto".to_string(), "network auto".to_string()];
+    if world.load().is_on() {
+        lines.push(format!("run {}", world.now() - undisturbed.now()));
+    } else if played.span.probe.is_none() {
+        lines.push("run until waiting = [] within 10s".into());
+    } else {
+        lines.extend(
+            ["request probe=1 as c3 to leader", "run until c3.heard = done within 10s"]
+                .map(String::from),
+        );
+    }
+    let is_measured = lines.iter().all(|line| perform(&mut undisturbed, line).is_ok())
+        && can_decide(undisturbed.world());
+    let meter = is_measured.then(|| undisturbed.world().meter());
+
+    // A number is blamed on the move if and only if the run without the move has a clearly different one.
+    let is_fair = |with: u64, claimed: Baseline, actual: Option<u64>| match (claimed, actual) {
+        (Baseline::Other(other), _) => Some(other) == actual && other != with,
+        (Baseline::Same, _) => actual.is_some_and(|actual| with.abs_diff(actual) * 10 <= with),
+        (Baseline::None, _) => true,
+    };
+    match claim {
+        OfSpeed::Throughput { writes: 0, .. } => {
+            let mut later = world.clone();
+            (0..200).map_while(|_| later.advance(false)).all(|event| !event.committed)
+        }
+        OfSpeed::Throughput { writes, without } => {
+            world.meter().throughput() == Some(writes)
+                && is_fair(writes, without, meter.and_then(|meter| meter.throughput()))
+        }
+        OfSpeed::Latency { time, without } => {
+            world.meter().latency() == Some(time)
+                && is_fair(
+                    time.0,
+                    without,
+                    meter.and_then(|meter| meter.latency()).map(|time| time.0),
+                )
+        }
+        OfSpeed::Outage(time) => {
+            let records = (played.span.from + 1..=world.steps())
+                .filter_map(|step| played.session.record(step));
+            let commits = [played.world_at(played.span.from).now()]
+                .into_iter()
+                .chain(records.filter(|record| record.committed).map(|record| record.time));
+            let commits = Vec::from_iter(commits);
+            commits
+                .array_windows()
+                .any(|&[one, next]| (time..time + Micros::from_millis(1)).contains(&(next - one)))
+        }
+    }
 }
 
 /// The elections and the commits of an answer, for the protocol's own oracle.
@@ -206,202 +389,42 @@ pub fn claims(played: &Played) -> Vec<Text> {
     const CHOSEN: &[Assertion] = &[Assertion::new("is", "chosen", &["place", "command"])];
 
     let (world, protocol) = (played.world(), played.session.protocol());
-    let mut claims = Vec::new();
-    for sentence in clauses(played).filter(|_| ["raft", "multi-paxos", "zab"].contains(&protocol)) {
-        let first = |patterns: &[&str]| {
-            patterns.iter().find_map(|pattern| Some(words(pattern, &sentence)?[0].to_string()))
-        };
-
-        let (asserts, facts) =
-            if let Some(name) = first(&["{} is the new leader.", "{} is elected as the leader."]) {
-                let number = world.status(played.node(&name)).unwrap().epoch.number;
+    let text = |finding: &Finding| {
+        let (asserts, facts) = match &finding.claim {
+            Claim::Node(node, OfNode::Elected { .. }) => {
+                let (name, number) =
+                    (world.cluster().name(*node), world.status(*node)?.epoch.number);
                 let number = match protocol {
                     "multi-paxos" => Value::Word(format!("{number}.{name}")),
                     _ => Value::from_text(&number.to_string()),
                 };
                 (
                     if protocol == "zab" { ELECTED } else { ELECTED_IN },
-                    vec![("node", Value::Word(name)), ("number", number)],
+                    vec![("node", Value::Word(name.into())), ("number", number)],
                 )
-            } else if let Some(write) =
-                first(&["{} is committed.", "{} is chosen.", "{} is confirmed."])
-                && let Some(cell) =
-                    world.decided().into_iter().rfind(|cell| played.is_entry_of(&write, cell))
-            {
+            }
+            Claim::Writes(writes, WriteFate::Committed { .. }) => {
+                let cell =
+                    world.decided().into_iter().rfind(|cell| cell.label == writes[0].label)?;
                 let place = match protocol {
                     "zab" => Value::Word(cell.number.clone()),
                     _ => Value::from_text(&cell.index.to_string()),
                 };
-                let facts = vec![("place", place), ("command", Value::from_text(&cell.label))];
-                (if protocol == "multi-paxos" { CHOSEN } else { COMMITTED }, facts)
-            } else {
-                continue;
-            };
-        claims.push(Text { words: sentence, ..Text::of("a what-if", asserts, &facts) });
-    }
-    claims
-}
-
-/// The sentences of an answer. The fates of several writes can share one.
-fn clauses(played: &Played) -> impl Iterator<Item = String> {
-    let clauses = played.sentences().into_iter().flat_map(|sentence| sentence.split("; "));
-    clauses.map(|clause| format!("{}.", clause.trim_end_matches('.')))
-}
-
-/// The words that stand for each `{}`, if a sentence fits a pattern.
-fn words<'s>(pattern: &str, sentence: &'s str) -> Option<Vec<&'s str>> {
-    let (start, rest) = pattern.split_once("{}").unwrap_or((pattern, ""));
-    let mut sentence = sentence.strip_prefix(start)?;
-    let mut words = Vec::new();
-    for fixed in rest.split("{}").filter(|_| !rest.is_empty()) {
-        let word;
-        (word, sentence) =
-            if fixed == "." { sentence.rsplit_once(fixed)? } else { sentence.split_once(fixed)? };
-        words.push(word);
-    }
-    sentence.is_empty().then_some(words)
-}
-
-fn list(words: &str) -> impl Iterator<Item = &str> {
-    words.split(", ").flat_map(|part| part.split(" and "))
-}
-
-fn number(word: &str) -> usize {
-    let words = ["none", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
-    words.iter().position(|known| known.eq_ignore_ascii_case(word)).unwrap()
-}
-
-/// The number of voters that are down, and the number of all voters.
-fn down(played: &Played) -> (usize, usize) {
-    let (world, voters) = (played.world(), voters(played.world()));
-    (voters.iter().filter(|node| world.host(**node).process.is_none()).count(), voters.len())
-}
-
-impl Played {
-    fn world(&self) -> &World {
-        self.session.world()
-    }
-
-    fn own_name<'n>(&'n self, name: &'n str) -> &'n str {
-        let is_client = |own: &str| own.starts_with('c') && own[1..].parse::<u8>().is_ok();
-        let known = self.names.iter().find(|(shown, own)| {
-            shown == name && (is_client(own) || self.world().cluster().node(own).is_some())
-        });
-        known.map_or(name, |(_, own)| own)
-    }
-
-    fn node(&self, name: &str) -> NodeId {
-        self.world()
-            .cluster()
-            .node(self.own_name(name))
-            .unwrap_or_else(|| panic!("{name} in {}", self.text()))
-    }
-
-    fn leads(&self, name: &str) -> bool {
-        leads(self.world(), self.node(name))
-    }
-
-    fn has_quorum(&self, name: &str) -> bool {
-        reach(self.world(), self.node(name)) >= quorum(self.world())
-    }
-
-    fn has_stepped_down(&self, name: &str) -> bool {
-        leads(&self.before, self.node(name)) && !self.leads(name)
-    }
-
-    fn follows(&self, name: &str, leader: &str) -> bool {
-        self.leads(leader)
-            && !self.leads(name)
-            && can_talk(self.world(), self.node(leader), self.node(name))
-    }
-
-    fn has_lost_entry(&self, name: &str) -> bool {
-        let (node, mut lost) = (self.node(name), Vec::new());
-        let identity = |cell: LogCell| (cell.index, cell.label, cell.number);
-        let kept = Vec::from_iter(log(self.world(), node).into_iter().map(identity));
-        self.session.history().visit(
-            self.span.from + 1,
-            self.session.position(),
-            &mut |world, _| {
-                lost.extend(
-                    log(world, node).into_iter().map(identity).filter(|cell| !kept.contains(cell)),
-                );
-            },
-        );
-        !lost.is_empty()
-    }
-
-    fn has_caught_up(&self, name: &str) -> bool {
-        let committed = |world: &World, node| {
-            log(world, node).iter().filter(|cell| cell.committed).map(|cell| cell.index).max()
-        };
-        let target =
-            self.before.cluster().nodes().map(|node| committed(&self.before, node)).max().flatten();
-        committed(self.world(), self.node(name)) >= target
-    }
-
-    /// True if an entry holds a write, which is named by its command or after its client.
-    fn is_entry_of(&self, write: &str, cell: &LogCell) -> bool {
-        self.is_label_of(write, &cell.label)
-    }
-
-    fn is_label_of(&self, write: &str, label: &str) -> bool {
-        let Some(person) = write.strip_suffix("'s write") else {
-            return written(label) == write.trim_matches('"');
-        };
-        let mut clients = self.world().clients().iter();
-        clients.any(|(id, client)| {
-            id.to_string() == self.own_name(person) && client.operation.to_string() == label
-        })
-    }
-
-    fn holders(&self, write: &str) -> Vec<NodeId> {
-        let has_it = |node: &NodeId| {
-            log(self.world(), *node).iter().any(|cell| self.is_entry_of(write, cell))
-        };
-        self.world().cluster().nodes().filter(has_it).collect()
-    }
-
-    fn is_only_on(&self, write: &str, nodes: &str) -> bool {
-        let holders = self.holders(write);
-        !self.is_committed(write) && list(nodes).all(|name| holders.contains(&self.node(name)))
-    }
-
-    fn is_committed(&self, write: &str) -> bool {
-        self.is_committed_in(self.world(), write)
-    }
-
-    fn is_committed_in(&self, world: &World, write: &str) -> bool {
-        let mut clients = world.clients().iter();
-        world.decided().iter().any(|cell| self.is_entry_of(write, cell))
-            || clients.any(|(_, client)| {
-                client.heard == Some(Reply::Done)
-                    && self.is_label_of(write, &client.operation.to_string())
-            })
-    }
-
-    /// True if a write is not committed even after every fault is repaired, whichever node then gets a head start.
-    fn is_lost(&self, write: &str) -> bool {
-        self.world().cluster().names().iter().all(|first| {
-            let mut session = self.session.copy();
-            let restarts =
-                self.world().cluster().names().iter().map(|name| format!("restart {name}"));
-            for line in restarts.chain(["heal".to_string(), format!("timeout {first}")]) {
-                drop(quorarium_core::lesson::player::perform(&mut session, &line));
+                (
+                    if protocol == "multi-paxos" { CHOSEN } else { COMMITTED },
+                    vec![("place", place), ("command", Value::from_text(&cell.label))],
+                )
             }
-            (0..REPAIR_STEPS).take_while(|_| session.step()).count();
-            !self.is_committed_in(session.world(), write)
-        })
-    }
-
-    fn is_chosen(&self, value: &str) -> bool {
-        self.world().global("chosen").is_some_and(|chosen| chosen.to_string() == value)
-    }
-
-    fn has_status(&self, status: &str) -> Vec<NodeId> {
-        let has_it = |node: &NodeId| {
-            self.world().variable(*node, "status").is_some_and(|value| value.to_string() == status)
+            _ => return None,
         };
-        self.world().cluster().nodes().filter(has_it).collect()
-    }
+        let words = match (&finding.claim, protocol) {
+            (Claim::Node(..), _) => "elected",
+            (_, "multi-paxos") => "chosen",
+            _ => "committed",
+        };
+        Some(Text { words: words.into(), ..Text::of("a what-if", asserts, &facts) })
+    };
+    let is_known =
+        ["raft", "multi-paxos", "zab"].contains(&protocol) && world.breaches().is_empty();
+    played.told.findings.iter().filter(|_| is_known).filter_map(text).collect()
 }

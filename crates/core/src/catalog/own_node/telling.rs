@@ -36,6 +36,7 @@ const RULE: Rule = Rule {
     why: "{why}",
     counts: None,
     ends_leadership: false,
+    decides: None,
     asserts: &[],
     describes_send: false,
 };

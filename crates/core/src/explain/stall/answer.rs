@@ -6,11 +6,13 @@ use super::roll_call::RollCall;
 use super::trial::PATIENCE;
 use super::wait::{Wait, cell_at, committed_at, has_entry};
 use super::{Outlook, WhyNot, churn, client};
+use crate::services::outcome_words;
 use quorarium_engine::protocol::cluster::{ClientId, NodeId, NodeSet};
 use quorarium_engine::protocol::command::{CallId, written};
 use quorarium_engine::protocol::headline::{Count, CountKind, in_words};
 use quorarium_engine::protocol::inspect::LogCell;
 use quorarium_engine::protocol::membership::Membership;
+use quorarium_engine::protocol::outcome::{Outcome, Trouble};
 use quorarium_engine::protocol::quorum_sizes::QuorumKind::{self, Commit, Election};
 use quorarium_engine::protocol::waiting::{Round, Task};
 use quorarium_engine::sim::history::History;
@@ -63,12 +65,22 @@ pub(crate) fn lost_election(history: &History, node: NodeId) -> Option<WhyNot> {
 /// Explains what a service's client is missing although it waits for no reply, such as the events of a watch.
 pub(super) fn trouble(world: &World, client: Option<ClientId>) -> Option<WhyNot> {
     let node = client.map(|client| world.cluster().client(client));
-    let mut outcomes = world.outcomes().into_iter();
-    let outcome = outcomes
-        .find(|outcome| outcome.is_trouble && node.is_none_or(|node| node == outcome.client))?;
+    let (trouble, watcher) = troubles(world).find_map(|trouble| match trouble {
+        Trouble::StarvedWatch { client, .. } if node.is_none_or(|node| node == Some(client)) => {
+            Some((trouble, client))
+        }
+        _ => None,
+    })?;
 
-    let wait = Wait::Task(Task::new("", ""), outcome.client);
-    Some(WhyNot { answer: vec![outcome.says, outcome.reason], ..plain(&wait, String::new(), None) })
+    let wait = Wait::Task(Task::new("", ""), Some(watcher));
+    Some(plain(&wait, outcome_words::of_trouble(trouble, world.cluster()), None))
+}
+
+fn troubles(world: &World) -> impl Iterator<Item = Trouble> {
+    world.outcomes().into_iter().filter_map(|outcome| match outcome {
+        Outcome::Trouble(trouble) => Some(trouble),
+        _ => None,
+    })
 }
 
 /// A holder that is down or paused cannot release its lock, which is then the reason for the wait.
@@ -76,8 +88,10 @@ fn of_task(world: &World, task: &Task) -> String {
     let holder = task.holder.and_then(|(client, _)| world.cluster().client(client));
     let Some(holder) = holder.filter(|node| !world.host(*node).is_awake()) else {
         // A wait for a long timer looks like a stall, unless the service says what it is waiting for.
-        let outcome = world.outcomes().into_iter().next().filter(|_| world.patience() > PATIENCE);
-        let reason = outcome.map(|outcome| outcome.reason).unwrap_or_default();
+        let trouble = troubles(world).next().filter(|_| world.patience() > PATIENCE);
+        let reason = trouble
+            .map(|trouble| outcome_words::of_trouble(trouble, world.cluster()))
+            .unwrap_or_default();
         return format!("{} {reason}", task.says()).trim_end().to_string();
     };
 

@@ -33,7 +33,7 @@ pub struct Remedy {
     /// The actions, with a `run` before a request that needs a new leader. They work at the step
     /// for which they were found.
     pub statements: Vec<Statement>,
-    pub(super) actions: Vec<Action>,
+    pub(crate) actions: Vec<Action>,
 }
 
 impl Remedy {

@@ -225,7 +225,7 @@ impl Wait {
     }
 
     /// The round that is closest to ending the wait, if some node is running one.
-    pub(super) fn round(&self, world: &World) -> Option<Round> {
+    pub(crate) fn round(&self, world: &World) -> Option<Round> {
         let focus = match self {
             Wait::Entry(cell) => Focus::Entry(cell.index),
             // A service gives the protocol calls of its own.

@@ -1,17 +1,17 @@
 //! What has come of a message that the reader has dropped.
 
 use super::change::Change;
-use super::finding::{Finding, Weight};
+use super::claim::{Claim, OfNode};
+use super::finding::Finding;
 use crate::explain::stall::wait::{has_leaders, working_leader};
 use quorarium_engine::sim::event::EventKind;
-use quorarium_engine::translation::tr;
 
 /// Says how the follower at one end of the last dropped message has recovered. Any other effect has a finding of its own.
 pub(super) fn finding(change: &Change) -> Option<Finding> {
     let world = change.after;
     let is_drop = |kind, by_hand| kind == EventKind::Lose && by_hand;
     let (step, _) = change.records().rfind(|(_, record)| is_drop(record.kind, record.by_hand))?;
-    let message = change.session.history().trace(step, step).pop()?.event.message?;
+    let message = change.line(step)?.event.message?;
     let (from, to) = message.from.node().zip(message.to.node())?;
 
     let leader = working_leader(world).filter(|_| has_leaders(world))?;
@@ -27,18 +27,9 @@ pub(super) fn finding(change: &Change) -> Option<Finding> {
         return None;
     }
 
-    let (node, leader) = (change.name(follower), change.name(leader));
-    let says = match world.is_connection((from, to)) {
-        true => tr!(
-            "The lost message breaks {node}'s connection, so {node} reconnects and synchronizes with {leader}.",
-            node,
-            leader
-        ),
-        false => tr!(
-            "The lost message does no harm, because {leader} keeps contacting {node} until it is up to date.",
-            leader,
-            node
-        ),
-    };
-    Some(Finding::new(says, Weight::Essential).at(step))
+    let has_reconnected = world.is_connection((from, to));
+    Some(
+        Finding::essential(Claim::Node(follower, OfNode::Recovered { leader, has_reconnected }))
+            .at(step),
+    )
 }

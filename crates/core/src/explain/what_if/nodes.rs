@@ -1,157 +1,82 @@
-//! What has become of the leader, of the members, and of the nodes that the reader has touched.
+//! What has become of the leader, and of the nodes that the reader has touched.
 
 use super::change::Change;
+use super::claim::{Because, Cited, Claim, OfElection, OfEntry, OfNode, Repair};
+use super::elections::{self, Election};
 use super::finding::{Finding, Weight};
-use super::progress::out_of_earshot;
-use crate::explain::stall::answer::{self, leader_role};
+use crate::explain::stall::answer;
 use crate::explain::stall::wait::{has_leaders, working_leader};
-use crate::explain::stall::{Fate, WaitSubject, roll_call};
-use quorarium_engine::protocol::cluster::NodeId;
+use crate::explain::stall::{Fate, WaitSubject};
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::consequence::Consequence;
-use quorarium_engine::protocol::headline::in_words;
+use quorarium_engine::protocol::outcome::Decision;
 use quorarium_engine::protocol::quorum_sizes::QuorumKind::Commit;
 use quorarium_engine::sim::event::EventKind;
 use quorarium_engine::sim::world::World;
-use quorarium_engine::translation::tr;
 
 /// If the cluster never `settles`, its present leader is not worth naming.
-pub(super) fn findings(change: &Change, settles: bool, is_leader_named: bool) -> Vec<Finding> {
+pub(super) fn findings(change: &Change, settles: bool) -> Vec<Finding> {
     let world = change.after;
     let Some(leader) = working_leader(world).filter(|_| has_leaders(world)) else {
         return Vec::new();
     };
 
-    let mut all = Vec::from_iter(new_members(change));
-
     // An election that a node's return has made possible, or has caused, is the greater news.
+    let mut all = Vec::new();
     if settles {
-        all.extend(election(change, leader, is_leader_named));
+        all.extend(election(change, leader));
+        all.extend(former_leader(change, leader));
     }
 
-    // The former leaders share a sentence, so that all of them are named.
+    // The former leaders share a sentence, so that all of them are named. While the leader keeps changing, a node that was
+    // running is in touch with some leaders and not with others, which is no return.
     let servers = world.cluster().running(None).iter();
     let (former, others): (Vec<_>, Vec<_>) = servers
         .filter(|node| {
-            has_returned(change, *node, leader) || (settles && is_deposed(change, *node, leader))
+            if settles {
+                has_returned(change, *node, leader) || is_deposed(change, *node, leader)
+            } else {
+                has_returned(change, *node, leader) && !change.before.host(*node).is_awake()
+            }
         })
         .partition(|node| has_returned(change, *node, leader) && has_led(change, *node));
-    all.extend(match former[..] {
-        [] => None,
-        [only] => Some(returning(change, only, leader, Weight::Essential)),
-        _ => {
-            let nodes = world.cluster().translated_list(former);
-            let says = tr!(
-                "{nodes}, which led before, now follow {leader}.",
-                nodes,
-                leader = change.name(leader)
-            );
-            Some(Finding::new(says, Weight::Essential).at(world.steps()))
-        }
-    });
-    all.extend(others.into_iter().map(|node| returning(change, node, leader, Weight::Background)));
+    if let Some((first, rest)) = former.split_first() {
+        let finding = returning(change, *first, leader, rest.iter().copied().collect());
+        all.push(Finding { weight: Weight::Essential, ..finding });
+    }
+    all.extend(others.into_iter().map(|node| returning(change, node, leader, NodeSet::default())));
     all
 }
 
-fn new_members(change: &Change) -> Option<Finding> {
-    let (old, new) = (change.before.voters(), change.after.voters());
-    // The outcome of a larger change names all voters.
-    if (new - old).len() + (old - new).len() > 1 {
-        return None;
-    }
-    let (node, is_added) = match (new - old).iter().next() {
-        Some(node) => (change.name(node), true),
-        None => (change.name((old - new).iter().next()?), false),
-    };
-    let says = match is_added {
-        true => tr!("{node} catches up, and becomes a voter.", node),
-        false => tr!("{node} is no longer a voter.", node),
-    };
-
-    let needed = change.after.membership().needed(Commit, new);
-    let reason = tr!(
-        "A decision now takes {needed} of {all} nodes.",
-        needed = in_words(needed),
-        all = in_words(new.len())
-    );
-    Some(
-        Finding::new(says, Weight::Essential)
-            .because(reason)
-            .at(change.when(|world| world.voters() == new)),
-    )
-}
-
-fn election(change: &Change, leader: NodeId, is_named: bool) -> Option<Finding> {
+fn election(change: &Change, leader: NodeId) -> Option<Finding> {
     let (step, _) = change.records().rfind(|(_, record)| record.elected)?;
-    let (name, role) = (change.name(leader), leader_role(change.after));
     let former = change.before.leader();
 
     // A leader may also repeat Phase 1 for each command, although no node has timed out.
     let has_timed_out =
         change.records().any(|(_, record)| record.kind == EventKind::Timer && record.changed);
-    let says = match former {
-        Some(former) if former == leader && !has_timed_out => return None,
-        Some(former) if former == leader => tr!("{leader} is elected again.", leader = name),
-        Some(_) => tr!("{leader} is the new {role}.", leader = name, role),
-        None => tr!("{leader} is elected as the {role}.", leader = name, role),
-    };
-    let reason = former.map(|former| why_deposed(change, former, leader)).unwrap_or_default();
-    match is_named {
-        true if reason.is_empty() => None,
-        true => Some(Finding::new(reason, Weight::Background).at(step)),
-        false => Some(Finding::new(says, Weight::Background).because(reason).at(step)),
+    if former == Some(leader) && !has_timed_out && change.step_down(leader).is_none() {
+        return None;
     }
+    let claim = Claim::Node(leader, OfNode::Elected { former });
+    Some(Finding::background(claim).explained(elections::why_elected(change)).at(step))
 }
 
-/// What has happened to the former leader. Its crash needs no words.
-fn why_deposed(change: &Change, former: NodeId, successor: NodeId) -> String {
-    let (before, world) = (&change.before, change.after);
-    let (leader, quorum) = (change.name(former), change.quorum());
-    let Some(status) = world.status(former) else { return String::new() };
-
-    if world.host(former).paused {
-        return tr!("{leader} is paused, and does not know that it has been replaced.", leader);
-    }
-    if !world.reaches_quorum(former, Commit) {
-        return match status.leads {
-            true => tr!(
-                "{leader} still believes that it leads, but cannot reach {quorum}.",
-                leader,
-                quorum
-            ),
-            false => tr!("{leader} cannot reach {quorum}, and has stepped down.", leader, quorum),
-        };
+/// A former leader that is running, but does not follow the new one. A crash needs no words.
+fn former_leader(change: &Change, leader: NodeId) -> Option<Finding> {
+    let former = change.before.leader().filter(|former| *former != leader)?;
+    let (step, _) = change.records().rfind(|(_, record)| record.elected)?;
+    if change.after.status(former)?.leads {
+        let finding = Finding::background(Claim::Node(former, OfNode::StaleLeader));
+        return Some(finding.because(change.unreachable(former)).at(step));
     }
 
-    let epoch = |node| before.status(node).map(|status| status.epoch);
-    let has_run_ahead = |node: &NodeId| {
-        epoch(*node) > epoch(former)
-            && !is_in_touch(before, *node, former)
-            && is_in_touch(world, *node, former)
-    };
-    let timed_out = change.touched(EventKind::Timer).iter().find(|node| *node != former);
-    if timed_out.is_some() && status.leads && former != successor {
-        tr!("{leader} has not heard of the election, and still believes that it leads.", leader)
-    } else if let Some(node) = timed_out {
-        tr!(
-            "{node}'s timeout started an election, which deposed {leader}.",
-            node = change.name(node),
-            leader
-        )
-    } else if let Some(node) = before.voters().iter().find(has_run_ahead) {
-        tr!(
-            "{node} kept starting elections while it was cut off, so its return deposed {leader}.",
-            node = change.name(node),
-            leader
-        )
-    } else if let Some(node) = out_of_earshot(world, former) {
-        tr!(
-            "{node} could not hear from {leader}, so it timed out and started an election.",
-            node = change.name(node),
-            leader
-        )
-    } else {
-        String::new()
-    }
+    let (cited, reason) = (change.step_down(former)?, change.unreachable(former)?);
+    Some(
+        Finding::background(Claim::Node(former, OfNode::SteppedDown))
+            .explained(Some((cited, reason)))
+            .at(cited.step),
+    )
 }
 
 /// The nodes that the reader has timed out, and that have not become the leader.
@@ -161,57 +86,44 @@ pub(super) fn defeats(change: &Change) -> Vec<Finding> {
     if leader.is_none() && !(world.timers_manual() && has_leaders(world)) {
         return Vec::new();
     }
+
+    // A leader's timer is its heartbeat.
+    let is_defeated = |node: &NodeId| {
+        let has_led = change.before.status(*node).is_some_and(|status| status.leads);
+        let has_won = change.records().any(|(_, record)| record.elected && record.leader == node.0);
+        Some(*node) != leader && !has_led && !has_won && world.voters().contains(*node)
+    };
     change
         .touched(EventKind::Timer)
         .iter()
-        .filter_map(|node| defeat(change, node, leader))
+        .filter(is_defeated)
+        .map(|node| defeat(change, node))
         .collect()
 }
 
-fn defeat(change: &Change, node: NodeId, leader: Option<NodeId>) -> Option<Finding> {
-    // A leader's timer is its heartbeat.
-    let has_led = change.before.status(node).is_some_and(|status| status.leads);
-    let is_follower = !has_led && change.after.voters().contains(node);
-    let has_won = change.records().any(|(_, record)| record.elected && record.leader == node.0);
-    if Some(node) == leader || !is_follower || has_won {
-        return None;
+fn defeat(change: &Change, node: NodeId) -> Finding {
+    let finding = Finding::essential(Claim::Node(node, OfNode::Defeated));
+    let finding = finding.at(change.span.from + 1).waiting(WaitSubject::Node(node.index()));
+    match change.unreachable(node) {
+        Some(reason) => finding.because(Some(reason)),
+        None => finding.explained(denial(change, node)),
     }
+}
 
-    let (history, name) = (change.session.history(), change.name(node));
-    let rows =
-        answer::lost_election(history, node).and_then(|why| why.roll_call).map(|call| call.rows);
-    let is_new_rejection =
-        |row: &roll_call::Row| row.fate == Fate::Rejected && row.step > Some(change.span.from);
-    let rejection = rows.into_iter().flatten().find(is_new_rejection);
-    let rejection = rejection.and_then(|row| {
-        Some((NodeId(row.node as u8), roll_call::reason(history, row.fate, row.step)?.1))
-    });
+/// The step of the roll call in which a voter has turned a candidate down.
+fn denial(change: &Change, candidate: NodeId) -> Option<(Cited, Because)> {
+    let why = change.session.why_not(WaitSubject::Node(candidate.index()));
+    let why = why.or_else(|| answer::lost_election(change.session.history(), candidate))?;
+    let mut rows = why.roll_call?.rows.into_iter();
+    let row = rows.find(|row| {
+        matches!(row.fate, Fate::Rejected | Fate::Received) && row.step > Some(change.span.from)
+    })?;
 
-    // A real election in a later term would have deposed the leader.
-    let epoch = |node| change.before.status(node).map(|status| status.epoch);
-    let ignored_for = leader.filter(|leader| {
-        epoch(node) == epoch(*leader) && !change.records().any(|(_, record)| record.elected)
-    });
-    let reason = match rejection {
-        _ if !change.after.reaches_quorum(node, Commit) => {
-            tr!("It cannot reach {quorum}.", quorum = change.quorum())
-        }
-        _ if let Some(leader) = ignored_for => {
-            tr!(
-                "The other nodes still hear from {leader}, so they deny {node} their votes.",
-                leader = change.name(leader),
-                node = name
-            )
-        }
-        Some((voter, reason)) => {
-            tr!("{voter} denies its vote: {reason}", voter = change.name(voter), reason)
-        }
-        None => String::new(),
-    };
-
-    let finding =
-        Finding::new(tr!("{node} times out, but is not elected.", node = name), Weight::Essential);
-    Some(finding.because(reason).at(change.span.from + 1).waiting(WaitSubject::Node(node.index())))
+    let line = change.line(row.step?)?;
+    let (step, node) = (line.event.step, line.event.node);
+    let rules =
+        line.event.citations.iter().rev().map(|citation| Cited { step, node, rule: citation.rule });
+    change.reason_among(rules, Because::Step)
 }
 
 fn is_in_touch(world: &World, node: NodeId, leader: NodeId) -> bool {
@@ -264,12 +176,12 @@ fn has_led(change: &Change, node: NodeId) -> bool {
     records.any(|record| record.leader == node.0)
 }
 
-fn returning(change: &Change, node: NodeId, leader: NodeId, weight: Weight) -> Finding {
+fn returning(change: &Change, node: NodeId, leader: NodeId, others: NodeSet) -> Finding {
     let (before, world) = (&change.before, change.after);
-    let (name, leader_name) = (change.name(node), change.name(leader));
-    let overwrite = world.consequences().recent().iter().find_map(|noticed| match &*noticed.what {
-        Consequence::Overwritten(lost) if lost.node == node && noticed.step > change.span.from => {
-            Some(noticed.step)
+    let overwrite = change.consequences().find_map(|noticed| match &*noticed.what {
+        // The loss of a committed entry is a broken guarantee, which has a finding of its own.
+        Consequence::Overwritten(lost) if lost.node == node && !lost.was_committed => {
+            Some((noticed.step, lost.entries.first()?, lost.is_truncation))
         }
         _ => None,
     });
@@ -277,72 +189,122 @@ fn returning(change: &Change, node: NodeId, leader: NodeId, weight: Weight) -> F
     let has_crashed = change.touched(EventKind::Restart).contains(node);
     let steps_down = before.status(node).is_some_and(|status| status.leads) && !has_crashed;
     let view = before.node_view(node).or_else(|| before.disk_view(node));
-    let length = view.and_then(|view| Some(view.log.last()?.index));
+    let length =
+        view.and_then(|view| Some(view.log.last()?.index)).max(before.last_committed(node));
     let committed = world.last_committed(node);
-    let catches_up = committed > length.or(Some(0));
-
-    let says = match (steps_down, overwrite.is_some(), catches_up) {
-        (true, true, _) => {
-            tr!("{node} steps down, and its unconfirmed entry is overwritten.", node = name)
-        }
-        (true, false, true) => tr!("{node} steps down, and catches up.", node = name),
-        (true, false, false) => {
-            tr!("{node} steps down, and follows {leader}.", node = name, leader = leader_name)
-        }
-        (false, true, _) => tr!(
-            "{node} follows {leader}, and its unconfirmed entry is overwritten.",
-            node = name,
-            leader = leader_name
-        ),
-        (false, false, true) => {
-            tr!("{node} follows {leader}, and catches up.", node = name, leader = leader_name)
-        }
-        (false, false, false) => {
-            tr!("{node} is back, and follows {leader}.", node = name, leader = leader_name)
-        }
+    let missed = before.leader().and_then(|former| before.last_committed(former));
+    let log = match overwrite {
+        Some((.., is_truncation)) => Repair::Overwritten { is_truncation },
+        None if committed > length.or(Some(0)) && committed >= missed => Repair::CaughtUp,
+        None => Repair::None,
     };
-    let reason = if steps_down {
-        tr!("It has learned that {leader} won a later election.", leader = leader_name)
-    } else if catches_up && overwrite.is_none() {
-        tr!("{leader} has sent it the entries that it missed.", leader = leader_name)
-    } else {
-        String::new()
-    };
+    let finding = Finding::background(Claim::Node(
+        node,
+        OfNode::Returned { leader, steps_down, log, others },
+    ));
 
-    let step = overwrite.unwrap_or_else(|| match steps_down {
-        true => change.when(|world| world.status(node).is_some_and(|status| !status.leads)),
-        false => change.when(|world| {
-            is_in_touch(world, node, leader) && world.last_committed(node) >= committed
-        }),
-    });
-    Finding::new(says, weight).because(reason).at(step)
+    if let Some((step, entry, _)) = overwrite {
+        let election = Election::until(change, step);
+        let reason = election.and_then(|election| {
+            election.dropped(change, &|cell| (cell.index, cell.epoch) == (entry.index, entry.epoch))
+        });
+        return finding.explained(reason).at(step);
+    }
+    if let Some(cited) = change.step_down(node).filter(|_| steps_down) {
+        // A leader that steps down by its own timer has its own reason.
+        let is_told = change
+            .session
+            .record(cited.step)
+            .is_some_and(|record| record.kind == EventKind::Deliver);
+        let epoch = |node| before.status(node).map(|status| status.epoch);
+        let later = before
+            .leader()
+            .filter(|leader| is_told && epoch(*leader) > epoch(node))
+            .map(OfElection::LaterLeader);
+        let reason = later
+            .map(|later| (cited, later.into()))
+            .or_else(|| change.reason_among([cited].into_iter(), Because::Rule));
+        return finding.explained(reason).at(cited.step);
+    }
+
+    let step = change
+        .when(|world| is_in_touch(world, node, leader) && world.last_committed(node) >= committed);
+    let finding = finding.explained(held_back(change, node, leader)).at(step);
+    if log != Repair::CaughtUp {
+        return finding;
+    }
+
+    let mut snapshots = change
+        .decisions(Decision::CatchUp, step)
+        .filter(|cited| change.named(*cited, "follower").contains(node));
+    let is_installed = |cited: &Cited| {
+        cited.step > change.span.from
+            || length
+                < world.node_view(node).and_then(|view| view.log.first().map(|cell| cell.index - 1))
+    };
+    match snapshots.next().filter(is_installed) {
+        Some(cited) => finding.explained(Some((cited, Because::Step(cited)))),
+        None => finding.because(Some(OfEntry::Resent(leader))),
+    }
+}
+
+/// Why a node that has timed out on its own returns without an election.
+fn held_back(change: &Change, node: NodeId, leader: NodeId) -> Option<(Cited, OfElection)> {
+    let before = &change.before;
+    if before.leader() != Some(leader) {
+        return None;
+    }
+
+    let epoch = |world: &World, node| world.status(node).map(|status| status.epoch);
+    let is_undisturbed = epoch(before, node) == epoch(before, leader)
+        && epoch(change.after, leader) == epoch(before, leader);
+    let has_timed_out = before.status(node)?.role != change.after.status(node)?.role;
+
+    let cited =
+        change.decisions(Decision::PreVote, change.end()).find(|cited| cited.node == Some(node))?;
+    (is_undisturbed && has_timed_out && before.links().is_cut(leader, node))
+        .then_some((cited, OfElection::HeldBack { node, leader }))
+}
+
+/// The servers that have shut themselves down.
+pub(super) fn exits(change: &Change) -> Option<Finding> {
+    let cited = change.new_decisions(Decision::Exit, change.end()).last()?;
+    let is_gone = |node: &NodeId| {
+        change.before.status(*node).is_some() && change.after.status(*node).is_none()
+    };
+    let all = change.before.cluster().running(None).iter().filter(is_gone).collect::<NodeSet>()
+        - change.touched(EventKind::Crash);
+
+    let claim = Claim::Node(all.iter().next()?, OfNode::Exits(all));
+    Some(
+        Finding::essential(claim)
+            .explained(change.reason_among([cited].into_iter(), Because::Rule))
+            .at(cited.step),
+    )
 }
 
 /// What becomes of a running voter that the reader has just cut off from the leader.
-pub(super) fn left_behind(change: &Change, leader: NodeId) -> String {
+pub(super) fn left_behind(change: &Change) -> Option<Finding> {
     let (before, world) = (&change.before, change.after);
+    let leader = working_leader(world).filter(|leader| working_leader(before) == Some(*leader))?;
     let is_cut_off = |node: &NodeId| {
-        world.host(*node).is_awake()
-            && is_in_touch(before, *node, leader)
-            && !is_in_touch(world, *node, leader)
+        node.index() < before.cluster().size()
+            && world.host(*node).is_awake()
+            && (is_in_touch(before, *node, leader) || !before.host(*node).is_awake())
+            && world.links().is_cut(leader, *node)
+            && world.status(*node).is_some_and(|status| !status.leads)
     };
-    let Some(node) = world.voters().iter().find(is_cut_off) else { return String::new() };
+    let node = world.voters().iter().find(is_cut_off)?;
+
+    let role = |world: &World| world.status(node).map(|status| status.role);
+    let was_down = role(before).is_none();
+    let has_timed_out = role(world) != role(before) && !was_down;
+    let finding =
+        Finding::background(Claim::Node(node, OfNode::LeftBehind { leader, has_timed_out }));
+    if has_timed_out {
+        return Some(finding.at(change.when(|world| role(world) != role(before))));
+    }
 
     let length = |node| world.node_view(node).and_then(|view| Some(view.log.last()?.index));
-    let (name, leader_name) = (change.name(node), change.name(leader));
-    if length(node) < length(leader) {
-        tr!(
-            "{node} cannot hear from {leader}, and falls behind.",
-            node = name,
-            leader = leader_name
-        )
-    } else if out_of_earshot(world, leader) == Some(node) {
-        tr!(
-            "{node} cannot hear from {leader}, but gets no votes, because the rest still follow {leader}.",
-            node = name,
-            leader = leader_name
-        )
-    } else {
-        String::new()
-    }
+    (length(node) < length(leader)).then_some(finding)
 }

@@ -1,68 +1,92 @@
 //! Whether the cluster still keeps its guarantees, and whether it can still decide anything.
 
 use super::change::Change;
+use super::claim::{Because, Claim, OfCluster, OfElection, OfNode, OfService, Write, WriteFate};
+use super::elections::{self, Election};
 use super::finding::{Finding, Weight};
 use super::{nodes, proposals};
-use crate::explain::stall::answer::{can_elect, leader_role};
+use crate::explain::stall::answer::can_elect;
 use crate::explain::stall::retries::Retries;
 use crate::explain::stall::wait::{Wait, has_leaders, lacks_leader, working_leader};
 use crate::explain::stall::{WaitSubject, cause, remedy};
+use crate::explain::why;
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
-use quorarium_engine::protocol::command::in_sentence;
 use quorarium_engine::protocol::consequence::Consequence;
-use quorarium_engine::protocol::headline::{capitalised, in_words};
-use quorarium_engine::protocol::invariant::{in_plain_words, title};
+use quorarium_engine::protocol::invariant::in_plain_words;
+use quorarium_engine::protocol::outcome::Decision;
 use quorarium_engine::protocol::profile::Workload;
-use quorarium_engine::protocol::quorum_sizes::QuorumKind::{Commit, Election};
-use quorarium_engine::sim::world::World;
-use quorarium_engine::translation::{lookup, tr};
+use quorarium_engine::protocol::quorum_sizes::QuorumKind;
+use quorarium_engine::sim::world::{Breach, World};
 
 /// The worst thing that has gone wrong since the reader acted.
 pub(super) fn broken_guarantee(change: &Change) -> Option<Finding> {
-    let world = change.after;
-    let recent =
-        world.consequences().recent().iter().filter(|noticed| noticed.step > change.span.from);
-    for noticed in recent {
-        let (says, reason) = match &*noticed.what {
+    for noticed in change.consequences() {
+        let finding = match &*noticed.what {
             Consequence::Overwritten(lost) if lost.was_committed => {
-                let entry = lost.entries.iter().find(|entry| !entry.command.is_internal());
-                let command =
-                    entry.map(|entry| entry.command.operation().brief()).unwrap_or_default();
-                let node = change.name(lost.node);
-                let says = match command.is_empty() {
-                    true => tr!("A committed entry is overwritten on {node}.", node),
-                    false => tr!(
-                        "{command} was committed, but is overwritten on {node}.",
-                        command = in_sentence(&command),
-                        node
-                    ),
+                let Some(entry) = lost.entries.iter().find(|entry| !entry.command.is_internal())
+                else {
+                    continue;
                 };
-                (says, tr!("{leader} was elected without it.", leader = change.name(lost.leader)))
+                let write = Write {
+                    label: entry.command.operation().to_string(),
+                    call: entry.command.call(),
+                };
+                let election = Election::until(change, noticed.step);
+                let reason = election.and_then(|election| {
+                    election.dropped(change, &|cell| cell.label == write.label)
+                });
+                let fate = WriteFate::Overwritten { node: lost.node, was_confirmed: true };
+                Finding::essential(Claim::Writes(vec![write], fate)).explained(reason)
             }
-            Consequence::StaleRead(read) => (
-                tr!("{client} reads a stale value.", client = &read.client),
-                tr!("A newer write had already been confirmed.").to_string(),
-            ),
+            Consequence::StaleRead(read) => {
+                let replies = change.decisions(Decision::Reply, noticed.step).take(1);
+                Finding::essential(Claim::StaleRead(read.client.clone()))
+                    .explained(change.reason_among(replies, Because::Rule))
+            }
             _ => continue,
         };
-        return Some(Finding::new(says, Weight::Essential).because(reason).at(noticed.step));
+        return Some(finding.because(assumption(change, noticed.step)).at(noticed.step));
     }
 
-    // One fault often violates several invariants, and a reader learns most from the one that a user would notice.
-    let new = world.breaches().get(change.before.breaches().len()..)?;
-    let breach =
-        new.iter().rfind(|breach| in_plain_words(breach.invariant).is_some()).or(new.first())?;
-    let says = match in_plain_words(breach.invariant) {
-        Some(says) => lookup(says).to_string(),
-        None => tr!("{invariant} is violated.", invariant = title(breach.invariant)),
-    };
-    Some(Finding::new(says, Weight::Essential).because(&*breach.because).at(breach.step))
+    let breach = plainest(change.after.breaches().get(change.before.breaches().len()..)?)?;
+    let finding = Finding::essential(OfCluster::Violated(breach.invariant));
+    let forgotten =
+        Election::since_move(change, breach.step).and_then(|election| election.forgotten());
+    Some(
+        finding
+            .because(forgotten.or(Some(Because::Breach(breach.step))))
+            .because(assumption(change, breach.step))
+            .at(breach.step),
+    )
+}
+
+/// A violation that is older than the reader's action, and that nothing can undo.
+pub(super) fn earlier_violation(change: &Change) -> Option<Finding> {
+    let breach = plainest(change.before.breaches())?;
+    Some(
+        Finding::new(OfCluster::Violated(breach.invariant), Weight::Subject)
+            .because(Some(Because::Breach(breach.step)))
+            .because(assumption(change, breach.step)),
+    )
+}
+
+/// One fault often violates several invariants, and a reader learns most from the one that a user would notice.
+fn plainest(breaches: &[Breach]) -> Option<&Breach> {
+    breaches.iter().rfind(|breach| in_plain_words(breach.invariant).is_some()).or(breaches.first())
+}
+
+fn assumption(change: &Change, step: u64) -> Option<Because> {
+    why::broken_assumptions(change.session.history(), step)
+        .map(|says| Because::Assumption { step, says })
 }
 
 /// False if no quorum is left. A protocol without quorums can always go on.
 pub(super) fn can_decide(world: &World) -> bool {
     if has_leaders(world) {
-        return working_leader(world).is_some() || can_elect(world);
+        // With flexible quorums, a node may win elections and still reach too few nodes to commit.
+        let could_commit = |node| world.reaches_quorum(node, QuorumKind::Commit);
+        return working_leader(world).is_some()
+            || (can_elect(world) && world.best_candidate().is_some_and(could_commit));
     }
     let Workload::Proposals(role) = world.protocol().profile().workload else { return true };
 
@@ -80,133 +104,107 @@ pub(super) fn obstacle(change: &Change, settles: bool) -> Option<Finding> {
     if !can_decide(world) {
         return Some(no_quorum(change).waiting(WaitSubject::Cluster));
     }
+    if !has_leaders(world) && world.cluster().nodes().all(|node| world.status(node).is_none()) {
+        return Some(Finding::essential(OfCluster::AllDown).at(change.span.from + 1));
+    }
     if !settles {
-        return Some(endless_elections(change));
+        return Some(churn(change));
     }
     if !lacks_leader(world) {
-        return recovery(change);
+        let is_back = !can_decide(&change.before);
+        return is_back
+            .then(|| Finding::background(OfCluster::QuorumBack).at(change.span.from + 1));
     }
 
-    let role = leader_role(world);
-    let says = match world.leader() {
-        Some(_) => tr!("No {role} can reach {quorum}.", role, quorum = change.quorum()),
-        None if world.timers_manual() => tr!("There is no {role}.", role),
-        None => tr!("No {role} is elected.", role),
+    // With a rule off, several nodes may lead, each with a quorum of its own.
+    let works = |node| {
+        world.status(node).is_some_and(|status| status.leads)
+            && world.host(node).is_awake()
+            && world.reaches_quorum(node, QuorumKind::Commit)
     };
-
-    // In a challenge, the cluster only waits for the reader, unless the reader's candidate has just lost.
-    if world.timers_manual() {
-        // While a leader is left, the fate of its writes matters more.
-        let advice =
-            world.leader().is_none().then(|| tr!("No election starts until you start one."));
-        let finding = Finding::new(says, Weight::Essential).because(advice.unwrap_or_default());
-        return nodes::defeats(change).is_empty().then_some(finding);
-    }
-    Some(stalled(change, says, &Wait::Leader))
-}
-
-/// The end of an obstacle that was there when the reader acted.
-fn recovery(change: &Change) -> Option<Finding> {
-    if can_decide(&change.before) {
+    if !world.is_sound() && world.cluster().nodes().any(works) {
         return None;
     }
-    let says = tr!("The cluster has {quorum} again, so it can go on.", quorum = change.quorum());
-    Some(Finding::new(says, Weight::Background).at(change.span.from + 1))
+
+    let finding = Finding::essential(OfCluster::NoLeader).waiting(WaitSubject::Cluster);
+    if !world.timers_manual() {
+        return Some(finding.because(stall(change, Wait::Leader)));
+    }
+
+    // In a challenge, the cluster only waits for the reader, unless the reader's candidate has just lost. While a leader is
+    // left, the fate of its writes matters more than that advice.
+    let advice = world.leader().is_none().then_some(OfElection::ManualTimers);
+    nodes::defeats(change).is_empty().then(|| finding.because(advice))
 }
 
-/// A wait that lasts although a quorum is there, with the cause that Why? would give.
-pub(super) fn stalled(change: &Change, says: String, wait: &Wait) -> Finding {
+/// The cause that Why? would give for a wait that lasts.
+pub(super) fn stall(change: &Change, wait: Wait) -> Option<Because> {
     let history = change.session.history();
-    let retries = Retries::read(history, wait);
-    let remedies = remedy::find(change.after, wait, &retries);
-    let causes = cause::of(history, wait, &retries, &remedies);
-    Finding::new(says, Weight::Essential).because(causes.join(" ")).waiting(WaitSubject::Cluster)
+    let retries = Retries::read(history, &wait);
+    let remedies = remedy::find(change.after, &wait, &retries);
+    let says = cause::of(history, &wait, &retries, &remedies);
+    let remedy = remedies.into_iter().next().map(|remedy| remedy.actions).unwrap_or_default();
+    (!says.is_empty()).then_some(Because::Stall { wait, remedy, says })
 }
 
 fn no_quorum(change: &Change) -> Finding {
-    let (world, quorum) = (change.after, change.quorum());
+    let world = change.after;
     let members = world.membership();
     let voters = if has_leaders(world) { members.voters } else { world.cluster().voters() };
     let up = voters.iter().filter(|node| world.status(*node).is_some()).count();
-    let (down, all) = (voters.len() - up, voters.len());
-    let needed = members.needed(Election, voters).max(members.needed(Commit, voters));
+    let [to_elect, to_commit] =
+        [QuorumKind::Election, QuorumKind::Commit].map(|kind| members.needed(kind, voters));
+    let (needed, all) = (to_elect.max(to_commit), voters.len());
 
-    let is_count_enough = up < needed && down > 1 && !members.is_joint();
-    let (down, all) = (in_words(down), in_words(all));
-    let why = match (has_leaders(world), is_count_enough) {
-        (true, _) if up == 0 => tr!("every node is down").to_string(),
-        (false, _) if up == 0 => tr!("every acceptor is down").to_string(),
-        (true, true) if world.cluster().has_programs() => {
-            tr!("{down} of {all} servers are down", down, all)
-        }
-        (true, true) => tr!("{down} of {all} nodes are down", down, all),
-        (true, false) => tr!("no node can reach {quorum}", quorum),
-        (false, true) => tr!("{down} of {all} acceptors are down", down, all),
-        (false, false) => tr!("no proposer can reach {quorum}", quorum),
-    };
-
-    let says = match world.cluster().has_programs() {
-        true => tr!(
-            "{service} can decide nothing new: {why}.",
-            service = lookup(world.protocol().profile().title),
-            why
-        ),
-        false => tr!("Nothing new can be decided: {why}.", why),
-    };
-    Finding::new(says, Weight::Essential)
+    let is_count_enough = up == 0 || (up < needed && all - up > 1 && !members.is_joint());
+    let is_large = needed > all / 2 + 1 || world.has_wary_clients();
+    let reason =
+        is_large.then_some(Because::LargeQuorum { needed, all, is_election: to_elect > to_commit });
+    Finding::essential(OfCluster::NoQuorum { down: is_count_enough.then_some(all - up) })
+        .because(reason)
 }
 
-fn endless_elections(change: &Change) -> Finding {
-    let world = change.after;
-    let says = tr!("The cluster does not settle: one election follows another.").to_string();
-    let first = change.records().find(|(_, record)| record.elected);
-    let step = first.map_or(world.steps(), |(step, _)| step);
+fn churn(change: &Change) -> Finding {
+    let mut elections = change.records().filter(|(_, record)| record.elected);
+    let first = elections.next();
+    let finding = Finding::essential(OfCluster::Churn).waiting(WaitSubject::Cluster);
 
-    let leader = world.leader();
-    let Some((leader, node)) =
-        leader.and_then(|leader| Some((leader, out_of_earshot(world, leader)?)))
-    else {
-        return stalled(change, says, &Wait::StableLeader).at(step);
-    };
-    let reason = tr!(
-        "{node} cannot hear from {leader}, so it times out and starts the next election.",
-        node = change.name(node),
-        leader = change.name(leader)
-    );
-    Finding::new(says, Weight::Essential).because(reason).at(step)
+    let first_leader = first.map(|(step, record)| (NodeId(record.leader), step));
+    let starts = change
+        .before
+        .leader()
+        .map(|leader| (leader, change.span.from))
+        .into_iter()
+        .chain(first_leader);
+    let is_lasting =
+        |reason: &OfElection| matches!(reason, OfElection::Deaf { .. } | OfElection::Removed(_));
+    let reason = starts
+        .filter_map(|(leader, since)| elections::why_deposed(change, leader, since))
+        .find(is_lasting);
+    let reason = reason.map(Because::from).or_else(|| stall(change, Wait::StableLeader));
+    finding.because(reason).at(first.map_or(change.end(), |(step, _)| step))
 }
 
-/// A running voter that gets no messages from the leader, but whose own messages reach some other voter.
-pub(super) fn out_of_earshot(world: &World, leader: NodeId) -> Option<NodeId> {
-    let running: NodeSet =
-        world.voters().iter().filter(|node| world.host(*node).is_awake()).collect();
-    let followers = world.reachable_voters(leader);
-    let is_heard =
-        |node| followers.iter().any(|voter| voter != node && !world.links().is_cut(node, voter));
-    running.iter().find(|node| world.links().is_cut(leader, *node) && is_heard(*node))
-}
-
-/// Why the cluster still works. A service says so only if it has lost a server, or if there `is_nothing_else` to say.
+/// Why the cluster still works, and what becomes of a voter that the reader has cut off. A cluster that has lost no node says
+/// so only if there `is_nothing_else` to say.
 pub(super) fn majority(change: &Change, is_nothing_else: bool) -> Option<Finding> {
     let (before, world) = (&change.before, change.after);
-    let leader = working_leader(world)?;
+    let leader = working_leader(world).filter(|leader| before.leader() == Some(*leader))?;
     let (reached, all) = (world.reachable_voters(leader), world.membership_at(leader).all_voters());
 
     let reached_before = working_leader(before).map(|leader| before.reachable_voters(leader));
-    let has_lost_node = reached_before.is_none_or(|nodes| !(nodes - reached).is_empty());
-    if !is_nothing_else && (reached == all || !has_lost_node || !can_decide(before)) {
-        return None;
-    }
+    let has_lost_node = reached_before.is_some_and(|nodes| !(nodes - reached).is_empty());
+    let claim = OfCluster::StillQuorum { center: leader, reached, all: all.len() };
+    (is_nothing_else || (reached != all && has_lost_node)).then(|| Finding::background(claim))
+}
 
-    let (count, total, quorum) =
-        (capitalised(&in_words(reached.len())), in_words(all.len()), change.quorum());
-    let says = if reached == all {
-        tr!("{leader} still leads, and reaches every node.", leader = change.name(leader))
-    } else if world.cluster().has_programs() {
-        // In Kubernetes, a node is a machine that runs pods.
-        tr!("{count} of {all} servers are still {quorum}.", count, all = total, quorum)
-    } else {
-        tr!("{count} of {all} nodes are still {quorum}.", count, all = total, quorum)
-    };
-    Some(Finding::new(says, Weight::Background).because(nodes::left_behind(change, leader)))
+/// True if a finding reports more than what has become of a follower, or of its clients' connections.
+pub(super) fn is_change(finding: &Finding) -> bool {
+    let is_aside = matches!(
+        finding.claim,
+        Claim::Node(_, OfNode::LeftBehind { .. })
+            | Claim::Service(OfService::Reconnected(_))
+            | Claim::Speed(_)
+    );
+    finding.is_news() && !is_aside
 }

@@ -1,27 +1,26 @@
 //! What has become of the proposals, in a protocol that chooses a single value.
 
 use super::change::Change;
+use super::claim::{Because, Cited, Claim, OfCluster, OfElection, OfEntry, OfNode, OfValue};
 use super::finding::{Finding, Weight};
-use super::progress::{can_decide, stalled};
+use super::progress::{can_decide, stall};
+use super::writes::entries;
 use crate::explain::stall::WaitSubject;
-use crate::explain::stall::cause::names;
 use crate::explain::stall::wait::Wait;
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
-use quorarium_engine::protocol::command::in_sentence;
-use quorarium_engine::protocol::headline::{capitalised, in_words};
 use quorarium_engine::protocol::inspect::{NodeView, ProposalView};
+use quorarium_engine::protocol::outcome::Decision;
 use quorarium_engine::protocol::value::Value;
 use quorarium_engine::sim::event::EventKind;
 use quorarium_engine::sim::network::Packet;
 use quorarium_engine::sim::world::World;
-use quorarium_engine::translation::tr;
 
 pub(super) fn findings(change: &Change) -> Vec<Finding> {
     let world = change.after;
-    let mut all = Vec::from_iter(match chosen_value(world) {
-        Some(value) => Some(chosen(change, &value)),
+    let mut all = vec![match chosen_value(world) {
+        Some(value) => chosen(change, value),
         None => nothing_chosen(change),
-    });
+    }];
 
     if can_decide(world) {
         all.extend(
@@ -32,8 +31,9 @@ pub(super) fn findings(change: &Change) -> Vec<Finding> {
         );
 
         // If the reader's action has changed nothing, the reason for that is the answer, and not what the test has chosen.
-        let place = if change.span.probe.is_some() { 0 } else { all.len() };
-        all.splice(place..place, enough_acceptors(change));
+        if change.span.probe.is_some() {
+            all.splice(0..0, enough_acceptors(change));
+        }
     }
     all
 }
@@ -58,9 +58,8 @@ fn proposals(world: &World) -> impl Iterator<Item = (NodeId, Box<ProposalView>)>
     world.cluster().nodes().filter_map(|node| Some((node, world.node_view(node)?.proposal?)))
 }
 
-fn chosen(change: &Change, label: &str) -> Finding {
-    let (before, value) = (&change.before, &in_sentence(label));
-    let is_new = chosen_value(before).is_none();
+fn chosen(change: &Change, value: String) -> Finding {
+    let before = &change.before;
     let knows = |view: NodeView| {
         view.log.iter().any(|cell| cell.committed)
             || view.proposal.is_some_and(|proposal| proposal.is_done)
@@ -77,112 +76,97 @@ fn chosen(change: &Change, label: &str) -> Finding {
         .filter(|(node, proposal)| proposal.is_done && !was_done(*node, proposal));
     let finished = finished.max_by_key(|(_, proposal)| proposal.own != proposal.value);
 
-    let says = match (is_new, is_known) {
-        (true, true) => tr!("{value} is chosen.", value),
-        (true, false) => tr!("{value} is chosen, but no node knows it.", value),
-        (false, _) => tr!("{value} stays chosen.", value),
-    };
-    let reason = finished.as_ref().map(|(node, proposal)| how_it_finished(change, *node, proposal));
-    let finding = Finding::new(says, Weight::Essential).because(match reason {
-        None if is_new => {
-            tr!("Enough acceptors have accepted it, although its proposer has not heard so.")
-                .to_string()
-        }
-        reason => reason.unwrap_or_default(),
-    });
-
-    match finished {
-        Some((node, proposal)) if proposal.own != proposal.value => {
-            finding.at(change.when(|world| {
-                proposals(world).any(|(other, past)| other == node && past.value == proposal.value)
-            }))
-        }
-        _ if is_new => finding.at(change.when(|world| chosen_value(world).is_some())),
-        Some(_) => finding.at(change.after.steps()),
-        None => finding,
+    let mut finding = Finding::essential(OfValue::Chosen { value, is_known });
+    if let Some((proposer, proposal)) = &finished {
+        finding = finding
+            .explained(adoption(change, *proposer, proposal))
+            .explained(retry(change, *proposer));
     }
+    if chosen_value(before).is_some() {
+        let step = finding.decided.map(|cited| cited.step).or(finished.map(|_| change.end()));
+        let reason = finding.reasons.is_empty().then_some(OfEntry::Final);
+        return Finding { step, ..finding.because(reason) };
+    }
+
+    // A value is chosen in the step in which the last acceptor of a quorum accepts it, and no node counts anything there.
+    let step = change.when(|world| chosen_value(world).is_some());
+    let then = change.session.history().world_at(step);
+    let acceptor = change.session.record(step).map(|record| NodeId(record.node));
+    let accepted =
+        Vec::from_iter(entries(&then).filter(|(node, _)| then.cluster().voters().contains(*node)));
+    let number =
+        accepted.iter().find(|(node, _)| Some(*node) == acceptor).map(|(_, cell)| &cell.number);
+    let quorum: NodeSet = accepted
+        .iter()
+        .filter(|(_, cell)| Some(&cell.number) == number)
+        .map(|(node, _)| *node)
+        .collect();
+    let is_quorum = quorum.len() >= then.cluster().quorums().commit(then.cluster().acceptors());
+    finding.because(is_quorum.then_some(OfEntry::Quorum(quorum))).at(step)
 }
 
-fn how_it_finished(change: &Change, node: NodeId, proposal: &ProposalView) -> String {
-    let proposer = change.name(node);
-    if let (Some(own), Some(value)) = (&proposal.own, &proposal.value)
-        && own != value
-    {
-        let (own, value) = (in_sentence(own), in_sentence(value));
-        return tr!(
-            "{proposer} wanted {own}, but a promise reported {value}, so it had to adopt that value.",
-            proposer,
-            own,
-            value
-        );
-    }
+/// The promise that has made a proposer give up its own value.
+fn adoption(
+    change: &Change,
+    proposer: NodeId,
+    proposal: &ProposalView,
+) -> Option<(Cited, OfEntry)> {
+    let own = proposal.own.clone().filter(|_| proposal.own != proposal.value)?;
+    let cited = change
+        .decisions(Decision::Adoption, change.end())
+        .find(|cited| cited.node == Some(proposer))?;
+    let (_, promised) = change.quorum_in(cited.step)?;
+    let then = change.session.history().world_at(cited.step);
 
-    let has_retried = change.records().any(|(_, record)| {
-        record.kind == EventKind::Timer && record.node == node.0 && record.changed
-    });
-    if !has_retried {
-        return String::new();
-    }
+    let (from, _) = entries(&then).find(|(node, cell)| {
+        promised.contains(*node) && Some(&cell.label) == proposal.value.as_ref()
+    })?;
+    Some((cited, OfEntry::Adopted { proposer, own, from }))
+}
+
+fn retry(change: &Change, proposer: NodeId) -> Option<(Cited, OfElection)> {
+    let cited = change
+        .new_decisions(Decision::Retry, change.end())
+        .find(|cited| cited.node == Some(proposer))?;
 
     // A story may have delayed messages, without which the reader's action alone would have done no harm.
     let before = &change.before;
-    let timeout = before.host(node).timers.iter().flatten().map(|timer| timer.due).min();
+    let timeout = before.host(proposer).timers.iter().flatten().map(|timer| timer.due).min();
     let is_late = |packet: &&Packet| {
-        packet.from.node() == Some(node) && timeout.is_some_and(|due| packet.due > due)
+        packet.from.node() == Some(proposer) && timeout.is_some_and(|due| packet.due > due)
     };
-    let slow: NodeSet =
+    let slow =
         before.in_flight().iter().filter(is_late).filter_map(|packet| packet.to.node()).collect();
-    match slow.is_empty() {
-        true => tr!("{proposer} timed out, and succeeded with a higher proposal number.", proposer),
-        false => tr!(
-            "The messages to {nodes} were slow, so {proposer} timed out, and succeeded with a higher proposal number.",
-            nodes = names(before, slow),
-            proposer
-        ),
-    }
+    Some((cited, OfElection::Retried { proposer, slow }))
 }
 
-fn nothing_chosen(change: &Change) -> Option<Finding> {
+fn nothing_chosen(change: &Change) -> Finding {
     let world = change.after;
-    let says = tr!("No value is chosen.").to_string();
+    let holders =
+        entries(world).map(|(node, _)| node).collect::<NodeSet>() & world.cluster().voters();
+    let finding =
+        Finding::essential(OfValue::NothingChosen { holders }).waiting(WaitSubject::Cluster);
+
+    // A lost quorum has a finding of its own. In a challenge, the reader knows that they have yet to propose.
     let is_able = |(node, proposal): (NodeId, Box<ProposalView>)| {
         proposal.is_running && has_quorum(world, node)
     };
-    if proposals(world).any(is_able) {
-        return Some(stalled(change, says, &Wait::Task(world.task()?, None)));
+    if !can_decide(world) || (world.timers_manual() && !proposals(world).any(is_able)) {
+        return finding;
     }
-
-    let has_accepted = |node: &NodeId| {
-        let view = world.node_view(*node).or_else(|| world.disk_view(*node));
-        view.is_some_and(|view| !view.log.is_empty())
-    };
-    let holders: NodeSet = world.cluster().voters().iter().filter(has_accepted).collect();
-    let mut reason = String::new();
-    // In a challenge, the reader knows that they have yet to propose.
-    if can_decide(world) && !world.timers_manual() {
-        reason += tr!("No running proposer has a proposal that can succeed.");
-    }
-    if !holders.is_empty() {
-        reason += " ";
-        reason += &tr!(
-            "A later proposer may still adopt a value from {nodes}.",
-            nodes = names(world, holders)
-        );
-    }
-    Some(Finding::new(says, Weight::Essential).because(reason.trim()).waiting(WaitSubject::Cluster))
+    finding.because(world.task().and_then(|task| stall(change, Wait::Task(task, None))))
 }
 
 /// A proposer that is stuck, although another one could succeed.
 fn cut_off(change: &Change, node: NodeId, proposal: &ProposalView) -> Option<Finding> {
-    if !proposal.is_running || has_quorum(change.after, node) {
+    let world = change.after;
+    if !proposal.is_running || has_quorum(world, node) || !world.host(node).is_awake() {
         return None;
     }
-    let says = tr!(
-        "{proposer} cannot reach {quorum}, so its proposal cannot finish.",
-        proposer = change.name(node),
-        quorum = change.quorum()
-    );
-    Some(Finding::new(says, Weight::Essential).waiting(WaitSubject::Node(node.index())))
+    let reason =
+        Because::Unreachable { node, missing: world.cluster().voters() - reached(world, node) };
+    let finding = Finding::new(Claim::Node(node, OfNode::Defeated), Weight::Subject);
+    Some(finding.because(Some(reason)).waiting(WaitSubject::Node(node.index())))
 }
 
 /// An acceptor that has restarted with the value that it had accepted.
@@ -194,12 +178,10 @@ fn remembers(change: &Change, node: NodeId) -> Option<Finding> {
         .pop()
         .filter(|_| change.after.cluster().voters().contains(node))?;
     let kept = change.after.node_view(node)?.log.pop().filter(|cell| cell.label == stored.label)?;
-    let says = tr!(
-        "{node} still has {value}, which it had stored on its disk.",
-        node = change.name(node),
-        value = in_sentence(&kept.label)
-    );
-    Some(Finding::new(says, Weight::Background).at(change.span.from + 1))
+    Some(
+        Finding::background(Claim::Node(node, OfNode::Remembers(kept.label)))
+            .at(change.span.from + 1),
+    )
 }
 
 /// Says why the loss of an acceptor does no harm.
@@ -213,8 +195,9 @@ fn enough_acceptors(change: &Change) -> Option<Finding> {
         return None;
     }
 
-    let (count, all) = (capitalised(&in_words(left.len())), in_words(all.len()));
-    let says =
-        tr!("{count} of {all} acceptors are still {quorum}.", count, all, quorum = change.quorum());
-    Some(Finding::new(says, Weight::Background))
+    Some(Finding::background(OfCluster::StillQuorum {
+        center: node,
+        reached: left,
+        all: all.len(),
+    }))
 }

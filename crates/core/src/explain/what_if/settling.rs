@@ -1,9 +1,9 @@
 //! Runs a copy of the world ahead, to find the last step that changes something that a reader cares about.
 
-use super::clients::working_server;
+use super::sessions::working_server;
 use crate::explain::stall::trial::{PATIENCE, STEPS_MAX, STEPS_MIN};
 use crate::explain::stall::wait::{has_leaders, working_leader};
-use quorarium_engine::protocol::cluster::NodeId;
+use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::digest::Digest;
 use quorarium_engine::protocol::profile::Workload;
 use quorarium_engine::protocol::value::Value;
@@ -26,7 +26,18 @@ pub(super) struct Ahead {
     pub elections: usize,
 }
 
-pub(super) fn look_ahead(start: &World) -> Ahead {
+/// The nodes that have lost a link since an earlier state.
+pub(super) fn newly_cut_off(before: &World, now: &World) -> NodeSet {
+    let new = now
+        .links()
+        .cuts()
+        .filter(|(from, to)| before.links().cuts().all(|cut| cut != (*from, *to)));
+    new.map(|(_, to)| to).collect()
+}
+
+/// A node in `owed` has not settled until it has timed out, if it ever does. That changes nothing for the others yet, but it
+/// decides what happens when the node returns.
+pub(super) fn look_ahead(start: &World, mut owed: NodeSet) -> Ahead {
     let mut world = start.unwatched();
     let committed = start.cluster().nodes().filter_map(|node| start.last_committed(node)).max();
     let standing = |world: &World| (for_clients(world), of_nodes(world, committed));
@@ -64,7 +75,10 @@ pub(super) fn look_ahead(start: &World) -> Ahead {
         if present.0 != known.0 {
             last_for_clients = event.step;
         }
-        if present != known {
+        let is_timeout =
+            event.timer.is_some_and(|name| world.protocol().profile().timer(name).watches_leader);
+        let has_had_turn = is_timeout && event.node.is_some_and(|node| owed.remove(node));
+        if present != known || has_had_turn {
             (known, last_change, changed_at, patience) =
                 (present, event.step, world.now(), PATIENCE);
         }

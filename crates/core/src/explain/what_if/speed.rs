@@ -1,14 +1,20 @@
 //! What became of the throughput and the latency, under load or in a lesson that shows the latency.
 
 use super::change::Change;
-use super::finding::{Finding, Weight};
-use super::{Span, Wording, settling};
+use super::claim::{Baseline, OfEntry, OfSpeed};
+use super::finding::Finding;
+use super::{Span, Wording, elections, settling};
+use crate::explain::stall::trial::PATIENCE;
 use crate::explain::stall::wait::working_leader;
 use crate::scene::flow::Speed;
 use crate::session::Session;
+use quorarium_engine::protocol::cluster::NodeSet;
 use quorarium_engine::protocol::time::Micros;
-use quorarium_engine::protocol::value::grouped;
-use quorarium_engine::translation::tr;
+use quorarium_engine::sim::action::Action;
+use quorarium_engine::sim::linearize::CallRecord;
+
+/// Two measurements that differ by less than this part of the larger one count as equal, because random delays vary that much.
+const NOISE: u64 = 20;
 
 /// The queue is replaced this many times before the speed is read, so that no write has waited through the change itself.
 const TURNOVERS: u64 = 4;
@@ -21,12 +27,14 @@ impl Session {
     /// to a heartbeat, and the reader would blame their own action for the delay.
     pub fn probe_latency(&mut self, span: Span, asked: Option<&str>) -> Span {
         let world = self.world();
-        let is_steady =
-            working_leader(world).is_some() && settling::look_ahead(world).elections == 0;
-        match span.probe.is_none() && is_steady && self.needs_probe(span) {
-            true => Span { probe: self.send_probe(asked), ..span },
-            false => span,
+        let is_steady = working_leader(world).is_some()
+            && settling::look_ahead(world, NodeSet::default()).elections == 0;
+        let has_write =
+            world.load().is_on() || Change::new(self, span, Wording::Timed).has_pending_write();
+        if span.probe.is_some() || !is_steady || has_write {
+            return span;
         }
+        Span { probe: self.send_probe(asked), ..span }
     }
 
     /// Lets a load run on until the meter describes the settled cluster, and no longer the one before the reader's actions.
@@ -47,60 +55,110 @@ impl Session {
 
 pub(super) fn findings(change: &Change) -> Vec<Finding> {
     let (world, load) = (change.after, change.after.load());
-    let (before, after) = (Speed::of(&change.before), Speed::of(world));
-    let news = |says: String| Finding::new(says, Weight::Essential).at(world.steps());
-    if !load.is_on() {
-        let after = after.filter(|_| has_timed_probe(change));
-        return Vec::from_iter(after.map(|after| news(latency(before, after))));
+    if !load.is_on() && timed_write(change).is_none() {
+        return Vec::new();
     }
-
-    let Some(after) = after else { return vec![news(tr!("The throughput is 0.").to_string())] };
-    let first = match load.rate {
-        0 => news(throughput(before, after)).because(latency(before, after)),
-        // An open loop sets its own rate, so the latency is what the cluster decides.
-        rate if rate > after.throughput && load.under_way() > change.before.load().under_way() => {
-            news(latency(before, after))
-                .because(tr!("Writes arrive faster than the cluster can commit them."))
-        }
-        _ => news(latency(before, after)),
+    let (with, without) = (Speed::of(world), without_move(change));
+    let baseline = |with: u64, without: Option<u64>| match without {
+        Some(other) if with.abs_diff(other) > with.max(other) / NOISE => Baseline::Other(other),
+        Some(_) => Baseline::Same,
+        None => Baseline::None,
     };
-    [first].into_iter().chain(outage(change)).collect()
-}
+    let news = |claim: OfSpeed| Finding::essential(claim).at(change.end());
 
-/// True if the request that tests the cluster has had its reply, and the reader cares how long that took.
-fn has_timed_probe(change: &Change) -> bool {
-    let calls = change.after.clients().calls();
-    let probe = calls.iter().find(|call| Some(call.invoked) == change.span.probe);
-    change.wording == Wording::Timed && probe.is_some_and(|call| call.answered.is_some())
-}
+    let writes = with.map_or(0, |speed| speed.throughput);
+    let throughput = OfSpeed::Throughput {
+        writes,
+        without: baseline(writes, without.map(|speed| speed.throughput)),
+    };
+    let Some(Speed { latency: time, .. }) = with else { return vec![news(throughput)] };
+    let latency =
+        OfSpeed::Latency { time, without: baseline(time.0, without.map(|speed| speed.latency.0)) };
 
-fn throughput(before: Option<Speed>, after: Speed) -> String {
-    let new = grouped(after.throughput);
-    match before.map(|before| before.throughput) {
-        None => tr!("The throughput is {new} writes per second.", new),
-        Some(old) if old == after.throughput => tr!("Still {new} writes per second.", new),
-        Some(old) => tr!("Now {new} writes per second instead of {old}.", new, old = grouped(old)),
+    let mut all = Vec::from_iter(outage(change).filter(|_| load.is_on()));
+    if load.rate > writes && load.under_way() > change.before.load().under_way() {
+        all.push(news(latency).because(Some(OfEntry::Overload)));
+        return all;
     }
+
+    let (last_commit, _) = change.records().rfind(|(_, record)| record.committed).unzip();
+    let quorum = last_commit.and_then(|step| change.quorum_in(step));
+    let reason = quorum.and_then(|(cited, nodes)| {
+        let is_slower = matches!(latency, OfSpeed::Latency { without: Baseline::Other(other), .. } if other < time.0);
+let reply = change.line(cited.step)?.event.message.filter(|_| is_slower);
+let slowest = reply.and_then(|reply| reply.from.node());
+Some((cited, OfEntry::FastestQuorum { leader: cited.node?, nodes, slowest }))
+    });
+
+    // An open loop sets its own rate, and a single write has none, so the latency is what the cluster decides.
+    if load.is_on() && load.rate == 0 {
+        all.extend([
+            news(throughput).explained(reason),
+            Finding::background(latency).at(change.end()),
+        ]);
+    } else {
+        all.push(news(latency).explained(reason));
+    }
+    all
 }
 
-fn latency(before: Option<Speed>, after: Speed) -> String {
-    let new = after.latency.in_millis();
-    match before.map(|before| before.latency) {
-        None => tr!("A write takes {new}.", new),
-        Some(old) if old == after.latency => tr!("A write still takes {new}.", new),
-        Some(old) => tr!("A write now takes {new} instead of {old}.", new, old = old.in_millis()),
+/// The speed in a run without the reader's actions, at the same time or for the same request. A queue that was growing anyway is
+/// not their fault.
+fn without_move(change: &Change) -> Option<Speed> {
+    let mut world = change.before.unwatched();
+    for action in [Action::TimersManual(false), Action::NetworkManual(false)] {
+        let _ = world.perform(&action, false);
     }
+
+    if world.load().is_on() {
+        while world.next_due().is_some_and(|due| due <= change.after.now())
+            && world.advance(false).is_some()
+        {}
+        return Speed::of(&world);
+    }
+
+    // The request is sent at once, because it could otherwise have to wait for the reply to a heartbeat. A write that is the
+    // reader's action has nothing to be compared with.
+    let CallRecord { client, operation, invoked, .. } = timed_write(change)?;
+    if Some(invoked) == change.span.probe {
+        let to = working_leader(&world)?;
+        world.perform(&Action::Request { client, operation, to }, false).ok()?;
+    } else if invoked > change.span.from {
+        return None;
+    }
+    let deadline = world.now() + PATIENCE;
+    while world.clients().get(client)?.heard.is_none() && world.now() < deadline {
+        world.advance(false)?;
+    }
+    Speed::of(&world).filter(|_| world.now() < deadline)
+}
+
+/// The write that has had the latest reply on the way, if the reader cares how long that took. The time of one that has waited
+/// for an election says nothing about a quorum.
+fn timed_write(change: &Change) -> Option<CallRecord> {
+    let answered = |call: &CallRecord| {
+        call.answered.as_ref().map(|(step, _)| *step).filter(|step| *step > change.span.from)
+    };
+    let call = change
+        .after
+        .clients()
+        .calls()
+        .into_iter()
+        .max_by_key(answered)
+        .filter(|call| answered(call).is_some())?;
+    let has_waited = change.records().any(|(step, record)| record.elected && step > call.invoked);
+    (change.wording == Wording::Timed && !call.operation.is_read() && !has_waited).then_some(call)
 }
 
 /// The longest time without a commit, if the load has had to wait for an election.
 fn outage(change: &Change) -> Option<Finding> {
-    change.records().find(|(_, record)| record.elected)?;
+    let (step, _) = change.records().find(|(_, record)| record.elected)?;
 
     let commits = change.records().filter(|(_, record)| record.committed);
     let mut times = vec![change.before.now()];
     times.extend(commits.map(|(_, record)| record.time));
     let longest = times.array_windows().map(|&[one, next]| next - one).max()?;
 
-    let time = Micros::from_millis(longest.0 / 1_000).in_prose();
-    Some(Finding::new(tr!("Nothing was committed for {time}.", time), Weight::Essential))
+    let claim = OfSpeed::Outage(Micros::from_millis(longest.0 / 1_000));
+    Some(Finding::essential(claim).explained(elections::why_elected(change)).at(step))
 }

@@ -1,68 +1,53 @@
 //! The fate of the writes that were pending, and of the last one that was confirmed, in a protocol with a leader and a log.
 
+use super::calls;
 use super::change::Change;
+use super::claim::{Because, Cited, Claim, OfEntry, Write, WriteFate as Fate};
+use super::elections::Election;
 use super::finding::{Finding, Weight};
 use super::progress::can_decide;
-use super::{Wording, clients};
 use crate::explain::stall::WaitSubject;
-use crate::explain::stall::cause::names;
 use crate::explain::stall::client::{is_committed, is_in_flight};
-use crate::explain::stall::wait::{committed_at, has_entry, working_leader};
+use crate::explain::stall::wait::{Wait, committed_at, has_entry, working_leader};
 use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
-use quorarium_engine::protocol::command::{CallId, CommandKind, Operation, Reply, in_sentence};
+use quorarium_engine::protocol::command::{CallId, CommandKind, Operation, Reply};
 use quorarium_engine::protocol::consequence::Consequence;
-use quorarium_engine::protocol::headline::capitalised;
 use quorarium_engine::protocol::inspect::LogCell;
-use quorarium_engine::protocol::quorum_sizes::QuorumKind::Commit;
+use quorarium_engine::protocol::outcome::Decision;
 use quorarium_engine::sim::client::Client;
 use quorarium_engine::sim::world::World;
-use quorarium_engine::translation::tr;
-use quorarium_engine::wording::and_list;
-
-struct Write {
-    /// The label of its entries.
-    label: String,
-    /// Its call, unless the scenario has put it into a log directly.
-    call: Option<CallId>,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Fate {
-    Committed {
-        is_confirmed: bool,
-    },
-    /// These nodes have it, and it can still be committed.
-    Stored(NodeSet),
-    /// It can never be committed.
-    Lost,
-    /// A node that does not lead has turned it away.
-    Rejected,
-    /// No node has it, but it may still arrive.
-    Missing,
-}
+use std::mem::discriminant;
 
 pub(super) fn findings(change: &Change) -> Vec<Finding> {
     // Writes with the same fate share a sentence, because only two sentences fit.
     let mut groups: Vec<(Fate, Vec<Write>)> = Vec::new();
+    let mut overwritten = None;
     for write in open_writes(change) {
         let fate = write.fate(change.after);
         if write.is_old_news(change, fate) {
+            overwritten = overwritten.or_else(|| overwrite(change, write));
             continue;
         }
-        match groups
-            .iter_mut()
-            .find(|(known, _)| std::mem::discriminant(known) == std::mem::discriminant(&fate))
-        {
-            Some((_, writes)) => writes.push(write),
+        match groups.iter_mut().find(|(known, _)| {
+            *known == fate || matches!((known, fate), (Fate::Stored(_), Fate::Stored(_)))
+        }) {
+            Some((shared, writes)) => {
+                if let (Fate::Stored(all), Fate::Stored(own)) = (*shared, fate) {
+                    *shared = Fate::Stored(all & own);
+                }
+                writes.push(write);
+            }
             None => groups.push((fate, vec![write])),
         }
     }
 
     groups.sort_by_key(|(fate, _)| *fate != Fate::Lost);
+    let is_uneventful = groups.is_empty();
     let mut all =
-        Vec::from_iter(groups.iter().map(|(fate, writes)| finding(change, *fate, writes)));
-    all.extend(clients::results(change, |operation| operation.is_read()));
-    if groups.is_empty() {
+        Vec::from_iter(groups.into_iter().map(|(fate, writes)| finding(change, fate, writes)));
+    all.extend(overwritten);
+    all.extend(calls::results(change, |operation| operation.is_read()));
+    if is_uneventful {
         all.extend(last_confirmed(change));
     }
     all
@@ -99,7 +84,7 @@ fn open_writes(change: &Change) -> Vec<Write> {
 }
 
 /// Every entry of every log, including the logs on the disks of crashed nodes.
-fn entries(world: &World) -> impl Iterator<Item = (NodeId, LogCell)> {
+pub(super) fn entries(world: &World) -> impl Iterator<Item = (NodeId, LogCell)> {
     world.cluster().nodes().flat_map(|node| {
         let view = world.node_view(node).or_else(|| world.disk_view(node));
         view.into_iter().flat_map(|view| view.log).map(move |cell| (node, cell))
@@ -113,7 +98,7 @@ impl Write {
         world.clients().get(call.client).filter(|client| client.sequence == call.sequence)
     }
 
-    fn fate(&self, world: &World) -> Fate {
+    pub(super) fn fate(&self, world: &World) -> Fate {
         let client = self.client(world);
         let heard = client.and_then(|client| client.heard.as_ref());
         let copies = Vec::from_iter(entries(world).filter(|(_, cell)| cell.label == self.label));
@@ -128,9 +113,11 @@ impl Write {
             return Fate::Committed { is_confirmed: client.is_none() || heard.is_some() };
         }
 
-        // With a rule off, a copy can still replace what another node has committed.
+        // With a rule off or with a liar, a copy can still replace what another node has committed.
         let is_open = |cell: &LogCell| {
-            !world.rules_off().is_empty() || committed_at(world, cell.index).is_none()
+            !world.rules_off().is_empty()
+                || !world.cluster().byzantine().is_empty()
+                || committed_at(world, cell.index).is_none()
         };
         let holders: NodeSet =
             copies.iter().filter(|(_, cell)| is_open(cell)).map(|(node, _)| *node).collect();
@@ -220,193 +207,156 @@ impl Write {
                 (_, now) => !matches!(now, Fate::Committed { .. } | Fate::Stored(_)),
             }
     }
-
-    /// A person's only write is named after them, and any other write by its command.
-    fn name(&self, change: &Change, opens_sentence: bool) -> String {
-        let client = self.call.map(|call| call.client);
-        let is_only = client
-            .and_then(|client| change.after.clients().get(client))
-            .is_some_and(|state| state.sequence == 1);
-        match client.filter(|client| is_only && change.session.is_person(*client)) {
-            Some(client) if opens_sentence => capitalised(&tr!("{client}'s write", client)),
-            Some(client) => tr!("{client}'s write", client),
-            None => in_sentence(&self.label),
-        }
-    }
 }
 
-fn finding(change: &Change, fate: Fate, writes: &[Write]) -> Finding {
-    let (first, decided) = (&writes[0], change.decided());
-    let (says, reason) = match writes {
-        [only] => about_one(change, only, fate),
-        _ => {
-            let reason = writes.iter().find_map(|write| why_it_waits(change, write));
-            let named =
-                writes.iter().enumerate().map(|(index, write)| write.name(change, index == 0));
-            let writes = and_list(named);
-            let says = match fate {
-                Fate::Committed { .. } if change.wording == Wording::Everyday => {
-                    tr!("{writes} take effect.", writes)
-                }
-                Fate::Committed { .. } => tr!("{writes} are {decided}.", writes, decided),
-                Fate::Lost => tr!("{writes} are lost.", writes),
-                _ => tr!("{writes} are not {decided}.", writes, decided),
-            };
-            (says, reason.unwrap_or_default())
-        }
+fn finding(change: &Change, fate: Fate, writes: Vec<Write>) -> Finding {
+    let (first, world) = (writes[0].clone(), change.after);
+    let is_news = writes.iter().any(|write| write.was_in_progress(change));
+    let step = change.when(|world| discriminant(&first.fate(world)) == discriminant(&fate));
+
+    // A reason for the first of several writes is given only if it holds for all.
+    let reasons = Vec::from_iter(writes.iter().map(|write| reason(change, write)));
+    let is_shared = reasons.iter().all(|(_, reason)| *reason == reasons[0].1);
+    let (decided, reason) = reasons.into_iter().next().filter(|_| is_shared).unwrap_or_default();
+    let mut finding = Finding {
+        decided,
+        ..Finding::new(Claim::Writes(writes, fate), Weight::Write).because(reason)
     };
 
-    let mut finding = Finding::new(says, Weight::Write).because(reason);
-    if let (Fate::Stored(holders), [_], Some(leader)) = (fate, writes, working_leader(change.after))
-    {
-        finding.names_leader = !holders.contains(leader);
+    if fate == (Fate::Committed { is_confirmed: false }) {
+        finding = finding.because(server_down(world, &first));
     }
-    let finding = match (fate, first.call) {
-        (Fate::Stored(_) | Fate::Missing, Some(call)) => {
-            finding.waiting(WaitSubject::Client(call.client))
-        }
-        _ => finding,
-    };
+    if let (Fate::Stored(_) | Fate::Missing, Some(call), None) = (fate, first.call, decided) {
+        finding = finding.waiting(WaitSubject::Client(call.client));
+    }
     match fate {
-        Fate::Stored(_) if !writes.iter().any(|write| write.was_in_progress(change)) => finding,
+        Fate::Stored(_) if !is_news => finding,
         Fate::Stored(_) | Fate::Missing => finding.at(change.span.from + 1),
-        Fate::Committed { .. } => {
-            finding.at(change.when(|world| matches!(first.fate(world), Fate::Committed { .. })))
-        }
-        Fate::Lost | Fate::Rejected => finding.at(change.when(|world| first.fate(world) == fate)),
+        _ => finding.at(step),
     }
 }
 
-/// The fate of one write, and the reason for it.
-fn about_one(change: &Change, one: &Write, fate: Fate) -> (String, String) {
-    let (world, decided) = (change.after, change.decided());
-    let write = &one.name(change, true);
-    let client = one.call.map(|call| call.client.to_string()).unwrap_or_default();
-    let target = one.call.and_then(|call| world.clients().asked(call.client));
-    let asked = target.map_or("", |node| change.name(node));
-    let is_asked_down = target.is_some_and(|node| world.status(node).is_none());
-
-    match fate {
-        Fate::Committed { is_confirmed: true } => {
-            // A write that was pending needs no reason, because the answer goes on to the reader's own action.
-            let reason = match one.is_sent_by(&change.before) {
-                true => String::new(),
-                false => tr!("The leader has replicated it to {quorum}.", quorum = change.quorum()),
-            };
-            (tr!("{write} is {decided}.", write, decided), reason)
-        }
-        Fate::Committed { is_confirmed: false } => {
-            let says = match change.wording {
-                Wording::Everyday => {
-                    tr!("{write} takes effect, but {client} gets no confirmation.", write, client)
-                }
-                Wording::Technical | Wording::Timed => tr!(
-                    "{write} is {decided}, but {client} gets no confirmation.",
-                    write,
-                    decided,
-                    client
-                ),
-            };
-            let reason = if is_asked_down {
-                tr!("{node} crashed before it could reply.", node = asked)
-            } else {
-                String::new()
-            };
-            (says, reason)
-        }
-        Fate::Stored(holders) => about_stored(change, one, holders),
-        Fate::Lost => (tr!("{write} is lost.", write), why_lost(change, one).unwrap_or_default()),
-        Fate::Rejected => {
-            (tr!("{write} is rejected.", write), why_rejected(change, one).unwrap_or_default())
-        }
-        Fate::Missing => {
-            (tr!("{write} gets no reply.", write), tr!("No node has stored it.").to_string())
-        }
-    }
-}
-
-fn why_lost(change: &Change, write: &Write) -> Option<String> {
-    let (before, world, decided) = (&change.before, change.after, change.decided());
-    let is_own = |(_, cell): &(NodeId, LogCell)| cell.label == write.label;
-
-    let is_stale = |node| {
-        world.status(node).is_some_and(|status| status.leads) && !world.reaches_quorum(node, Commit)
+/// The reason for a write's fate, and the rule that has decided it.
+fn reason(change: &Change, write: &Write) -> (Option<Cited>, Option<Because>) {
+    let (world, fate) = (change.after, write.fate(change.after));
+    let is_entry = |cell: &LogCell| cell.label == write.label;
+    let holders: NodeSet =
+        entries(world).filter(|(_, cell)| is_entry(cell)).map(|(node, _)| node).collect();
+    let stale_leader = || {
+        let leaders =
+            holders.iter().filter(|node| world.status(*node).is_some_and(|status| status.leads));
+        leaders.filter_map(|node| change.unreachable(node)).next()
     };
-    if let Some((node, _)) = entries(world).filter(is_own).find(|(node, _)| is_stale(*node)) {
-        return Some(tr!(
-            "{leader} could not reach {quorum}, and the new leader has committed another entry instead.",
-            leader = change.name(node),
-            quorum = change.quorum()
-        ));
-    }
+    let dropped = || {
+        let was_stored = !holders.is_empty()
+            || entries(&change.before).any(|(_, cell)| is_entry(&cell))
+            || write.overwritten_on(world).is_some();
+        let election = Election::until(change, change.end())
+            .filter(|election| was_stored && Some(election.leader) == working_leader(world))?;
+        election.dropped(change, &is_entry).map(|(cited, reason)| (cited, reason.into()))
+    };
 
-    if let Some((_, own)) = entries(before).chain(entries(world)).find(is_own)
-        && working_leader(world).is_some()
-    {
-        let is_gap = committed_at(world, own.index).is_some_and(|cell| cell.is_noop())
-            && entries(before).any(|(_, cell)| cell.index > own.index && cell.committed);
-        return Some(match is_gap {
-            true => tr!(
-                "It was never {decided}, so the new leader has filled its gap with a no-op.",
-                decided
-            ),
-            false => {
-                tr!("It was never {decided}, and the new leader was elected without it.", decided)
-            }
-        });
+    let explanation = match fate {
+        Fate::Committed { .. } => {
+            let step = change.when(|world| matches!(write.fate(world), Fate::Committed { .. }));
+            why_committed(change, write, step)
+        }
+        Fate::Rejected => why_rejected(change, write),
+        _ if let Some(reason) = stale_leader() => return (None, Some(reason)),
+        Fate::Stored(_) if let Some(reason) = obstacle(world, write) => {
+            return (None, Some(reason));
+        }
+        _ => dropped(),
+    };
+    match explanation {
+        Some((cited, reason)) => (Some(cited), Some(reason)),
+        None if holders.is_empty() => (None, server_down(world, write)),
+        None => (None, None),
     }
+}
 
-    let client = write.call?.client;
-    let asked = world.clients().asked(client).filter(|node| world.status(*node).is_none())?;
-    Some(tr!("{client} sent it to {node}, which is down.", client, node = change.name(asked)))
+/// A write that has outlived its leader owes that to the election, and any other to the quorum that has stored it.
+pub(super) fn why_committed(change: &Change, write: &Write, step: u64) -> Option<(Cited, Because)> {
+    let election =
+        Election::until(change, step).filter(|election| election.cited.step > change.span.from);
+    let inherited =
+        election.and_then(|election| election.kept(change, &|cell| cell.label == write.label));
+
+    // In Multi-Paxos, a value is chosen some steps before its leader counts the replies.
+    let counted = || {
+        let is_known = |world: &World| {
+            entries(world).any(|(_, cell)| cell.committed && cell.label == write.label)
+        };
+        let step = if change.quorum_in(step).is_some() { step } else { change.when(is_known) };
+        let (cited, nodes) = change.quorum_in(step)?;
+
+        // Once two leaders have used one term, an acknowledgment can be for another entry.
+        let has_it = |node| {
+            entries(change.after).any(|(holder, cell)| holder == node && cell.label == write.label)
+        };
+        (change.after.breaches().is_empty() || nodes.iter().all(has_it))
+            .then_some((cited, OfEntry::Quorum(nodes)))
+    };
+
+    // A protocol that counts no named quorum has its own words for it.
+    let own =
+        || change.reason_among(change.new_decisions(Decision::Reply, step).take(1), Because::Step);
+    inherited.or_else(counted).map(|(cited, reason)| (cited, reason.into())).or_else(own)
 }
 
 /// The protocol's own step knows best what a node does with a write that it cannot accept.
-fn why_rejected(change: &Change, write: &Write) -> Option<String> {
+fn why_rejected(change: &Change, write: &Write) -> Option<(Cited, Because)> {
     let (_, step) =
         change.after.clients().redirects().find(|(call, _)| Some(*call) == write.call)?;
-    Some(change.session.history().trace(step, step).pop()?.why)
+    let event = change.line(step)?.event;
+    let rules = event.citations.iter().map(|citation| Cited {
+        step,
+        node: event.node,
+        rule: citation.rule,
+    });
+    change.reason_among(rules, Because::Rule)
 }
 
-/// Says so if the leader has a write from an earlier term, which it does not commit by itself.
-fn why_it_waits(change: &Change, write: &Write) -> Option<String> {
-    if !write.is_inherited(change.after) {
-        return None;
-    }
-    Some(
-        tr!("A new leader commits older entries only together with a write of its own.")
-            .to_string(),
-    )
+/// The rule that keeps the leader from committing a write, although a quorum may have it.
+fn obstacle(world: &World, write: &Write) -> Option<Because> {
+    let (_, cell) = entries(world)
+        .find(|(node, cell)| Some(*node) == working_leader(world) && cell.label == write.label)?;
+    let (rule, says) = Wait::Entry(cell).round(world)?.obstacle?;
+    Some(Because::Obstacle { rule, says })
 }
 
-fn about_stored(change: &Change, one: &Write, holders: NodeSet) -> (String, String) {
-    let (world, decided) = (change.after, change.decided());
-    let nodes = &names(world, holders);
-    let stuck = tr!(
-        "{write} is stored on {nodes}, but is not {decided}.",
-        write = one.name(change, true),
-        nodes,
-        decided
-    );
-    let Some(leader) = working_leader(world) else { return (stuck, String::new()) };
+fn server_down(world: &World, write: &Write) -> Option<Because> {
+    let client = write.call?.client;
+    let node = world.clients().asked(client).filter(|node| world.status(*node).is_none())?;
+    write.client(world).map(|_| Because::ServerDown { client, node })
+}
 
-    if holders.contains(leader) {
-        return (stuck, why_it_waits(change, one).unwrap_or_default());
-    }
+/// A write that could no longer be committed anyway, and that a follower has now removed. A node that returns says so itself.
+fn overwrite(change: &Change, write: Write) -> Option<Finding> {
+    let (step, node) = change.consequences().find_map(|noticed| match &*noticed.what {
+        Consequence::Overwritten(lost)
+            if !lost.was_committed
+                && lost
+                    .entries
+                    .iter()
+                    .any(|entry| entry.command.operation().to_string() == write.label) =>
+        {
+            Some((noticed.step, lost.node))
+        }
+        _ => None,
+    })?;
+    let before = &change.before;
+    let follows = |leader| {
+        before.host(node).is_awake()
+            && before.links().is_whole(node, leader)
+            && before.status(node).is_some_and(|status| !status.leads)
+    };
+    before.leader().filter(|leader| follows(*leader))?;
 
-    let stale = holders.iter().find(|node| world.status(*node).is_some_and(|status| status.leads));
-    if let Some(node) = stale.filter(|_| working_leader(&change.before) == Some(leader)) {
-        let reason = tr!(
-            "{leader} still believes that it leads, but cannot reach {quorum}.",
-            leader = change.name(node),
-            quorum = change.quorum()
-        );
-        return (stuck, reason);
-    }
-    let (leader, write) = (change.name(leader), one.name(change, false));
-    let says =
-        tr!("{leader} leads without {write}, which is only on {nodes}.", leader, write, nodes);
-    (says, tr!("It was never {decided}, so the client cannot count on it.", decided))
+    let reason = Election::until(change, step)
+        .and_then(|election| election.dropped(change, &|cell| cell.label == write.label));
+    let claim = Claim::Writes(vec![write], Fate::Overwritten { node, was_confirmed: false });
+    Some(Finding::essential(claim).explained(reason).at(step))
 }
 
 /// The last committed write, if the cluster has lost its leader or its quorum, and the write is still there.
@@ -417,17 +367,10 @@ fn last_confirmed(change: &Change) -> Option<Finding> {
         return None;
     }
 
-    let mut committed = before.decided();
-    committed.retain(|cell| cell.kind == CommandKind::Put && cell.committed);
-    let is_everywhere =
-        |cell: &LogCell| before.voters().iter().all(|node| has_entry(before, node, cell));
-    let is_fresh = leader.is_some() && committed.last().is_some_and(|cell| !is_everywhere(cell));
-    if !is_fresh && committed.len() > 1 && world.breaches().is_empty() {
-        let says = tr!("The writes that were {decided} still stand.", decided = change.decided());
-        return Some(Finding::new(says, Weight::Background));
-    }
-
-    let cell = committed.pop()?;
+    let cell = before
+        .decided()
+        .into_iter()
+        .rfind(|cell| cell.kind == CommandKind::Put && cell.committed)?;
     let keepers = leader.map_or(world.voters(), NodeSet::from);
     if !keepers.iter().any(|node| has_entry(world, node, &cell)) {
         return None;
@@ -436,22 +379,17 @@ fn last_confirmed(change: &Change) -> Option<Finding> {
     let call =
         before.clients().calls().into_iter().rfind(|call| call.operation.to_string() == cell.label);
     let call = call.map(|call| CallId { client: call.client, sequence: call.sequence });
-    let write = Write { label: cell.label.clone(), call }.name(change, true);
-    let says = match (leader, change.wording) {
-        (Some(leader), _) => tr!(
-            "{write} survives, because {leader} has it too.",
-            write,
-            leader = change.name(leader)
-        ),
-        (None, Wording::Everyday) => tr!("{write} still stands.", write),
-        (None, Wording::Technical | Wording::Timed) => {
-            tr!("{write} stays {decided}.", write, decided = change.decided())
-        }
-    };
+    let claim = Claim::Writes(vec![Write { label: cell.label.clone(), call }], Fate::Stands);
+    let election = Election::until(change, change.end())
+        .filter(|election| election.cited.step > change.span.from && leader.is_some());
+    let Some(election) = election else { return Some(Finding::background(claim)) };
+    let finding = Finding::background(claim).explained(
+        election.kept(change, &|own| (own.index, &own.label) == (cell.index, &cell.label)),
+    );
 
-    // A write that has only just been confirmed is what the reader is worried about.
-    match change.records().rfind(|(_, record)| record.elected) {
-        Some((step, _)) if is_fresh => Some(Finding::new(says, Weight::Essential).at(step)),
-        _ => Some(Finding::new(says, Weight::Background)),
+    // A write that some node still lacks has only just been confirmed, so it is what the reader is worried about.
+    if before.voters().iter().all(|node| has_entry(before, node, &cell)) {
+        return Some(finding);
     }
+    Some(Finding { weight: Weight::Essential, ..finding.at(election.cited.step) })
 }

@@ -31,7 +31,7 @@ impl Search<'_> {
         }
         if let Some(breach) = world.main_breach() {
             let answer = self.of_violation(breach, blame);
-            return Some(self.answered(breach.step, answer));
+            return Some(self.answered(breach.step, vec![answer]));
         }
         if world.steps() == 0 {
             return None;
@@ -57,7 +57,7 @@ impl Search<'_> {
 
         let past = history.world_at(step);
         let moment = past.latest_key_moment().filter(|it| it.step == step);
-        Some(self.answered(step, deciding_sentence(&line, moment)))
+        Some(self.answered(step, vec![deciding_sentence(&line, moment)]))
     }
 
     /// Explains a consequence. Its `summary` is the answer, unless a rule of the step gives the reason.
@@ -74,15 +74,15 @@ impl Search<'_> {
         if is_harmful && let Some(broken) = self.broken_assumptions(step) {
             answer.why = format!("{} {broken}", answer.why);
         }
-        self.answered(step, answer)
+        self.answered(step, vec![answer])
     }
 
     /// The answer, followed by the step's other sentences. This also records the step's causes.
-    fn answered(&mut self, step: u64, answer: Sentence) -> Why {
+    pub(super) fn answered(&mut self, step: u64, answer: Vec<Sentence>) -> Why {
         let line = self.steps.line(step);
         let mut sentences = line.as_ref().map(|it| it.sentences.clone()).unwrap_or_default();
-        sentences.retain(|it| it.what != answer.what);
-        sentences.insert(0, answer);
+        sentences.retain(|sentence| answer.iter().all(|said| said.what != sentence.what));
+        sentences.splice(0..0, answer);
 
         self.explain(step, 0);
         Why::new(sentences, line)

@@ -53,7 +53,7 @@ fn items(store: &Replica, time_left: &dyn Fn(u64) -> Option<Micros>) -> Vec<Item
 
 /// A client can call any member, so its server is the one that it depends on most: that of a watch, or else of its lock.
 fn reader(node: NodeId, client: &Client) -> RunningClient {
-    let watched = client.watches.all().filter_map(|(_, member)| member).last();
+    let watched = client.watches.all().rev().find_map(|(_, member)| member);
     let locking = client.mutex.listing().map(|_| client.mutex.server);
     RunningClient {
         client: node,

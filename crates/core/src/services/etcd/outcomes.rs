@@ -1,4 +1,4 @@
-//! What etcd's users see: the pods of Kubernetes, the lock or else the latest key, and the watches that get no events.
+//! What etcd's users see: the pods of Kubernetes, the lock or else the keys, the leases of the lock, and the watches.
 
 use super::Etcd;
 use super::copies::copies;
@@ -6,12 +6,11 @@ use super::kubernetes::object::{Kind, Object};
 use super::kubernetes::status::ClusterStatus;
 use super::kubernetes::{API_SERVER, CONTROLLERS, EVICTION, KUBELET, SCHEDULER, moments};
 use crate::services::contract;
+use crate::services::recipe::Lock;
 use quorarium_engine::protocol::cluster::{ClientId, NodeId, NodeSet};
-use quorarium_engine::protocol::headline::{capitalised, in_words};
-use quorarium_engine::protocol::outcome::Outcome;
+use quorarium_engine::protocol::outcome::{Component, Outcome, Pods, Tenure, Trouble};
 use quorarium_engine::protocol::service::Program;
 use quorarium_engine::protocol::time::Micros;
-use quorarium_engine::translation::{lookup, msg, tr};
 
 type Present<'w> = contract::Present<'w, Etcd>;
 
@@ -19,13 +18,16 @@ type Present<'w> = contract::Present<'w, Etcd>;
 const SLACK: Micros = Micros::from_millis(5_000);
 
 pub fn all(now: &Present, cuts: &[(NodeId, NodeId)]) -> Vec<Outcome> {
-    let pods = status(now).map(|status| of_pods(now, &status, cuts));
-    let mut all = Vec::from_iter(pods.into_iter().chain(now.ghost.locks.outcome(now)));
+    let status = status(now);
+    let mut all = status.as_ref().map(|status| of_pods(now, status, cuts)).unwrap_or_default();
+    all.extend(now.ghost.locks.outcomes(now));
 
-    // Without pods or a lock, the clients are interested in the keys themselves. A watch in trouble matters more.
-    let key = all.is_empty().then(|| copies(now.ghost, &now.nodes));
-    all.extend(of_watches(now));
-    all.extend(key.map(|copies| copies.outcome(now.nodes.witness.cluster())));
+    // Without Kubernetes or a lock, the clients are interested in the keys themselves. A watch matters more.
+    let wants_keys = status.is_none() && all.is_empty();
+    all.extend(of_clients(now, cuts));
+    if wants_keys {
+        all.extend(copies(now.ghost, &now.nodes).outcomes());
+    }
     all
 }
 
@@ -54,140 +56,85 @@ fn is_ready(status: &ClusterStatus, node: &str) -> bool {
     status.objects.get(&Kind::Node.named(node)).is_some_and(|object| object.is_ready)
 }
 
-fn of_pods(now: &Present, status: &ClusterStatus, cuts: &[(NodeId, NodeId)]) -> Outcome {
+fn of_pods(now: &Present, status: &ClusterStatus, cuts: &[(NodeId, NodeId)]) -> Vec<Outcome> {
     let cluster = now.nodes.witness.cluster();
-    let hosts: NodeSet =
-        status.containers.items.iter().filter_map(|pod| cluster.node(&pod.node)).collect();
+    let machine = |pod: &Object| cluster.node(&pod.node);
+    let hosts: NodeSet = status.containers.items.iter().filter_map(|pod| machine(pod)).collect();
+    let pods = status.objects.of(Kind::Pod);
+    let evicted = pods.iter().filter(|pod| pod.is_deleting && !is_ready(status, &pod.node));
+    let evicted = evicted.filter_map(|pod| machine(pod)).collect();
+
     let (running, desired) = (status.running(), status.desired());
-    let (nodes, count) = (&cluster.translated_list(hosts.iter()), &in_words(running));
-
-    let outcome = match running {
-        0 if desired > 0 => {
-            Outcome::new(tr!("etcd has stored the Deployment, but no pod is running."))
-        }
-        0 => Outcome::new(tr!("No pod is running.")),
-        _ if running < desired => {
-            Outcome::new(tr!("Too few pods are running: {running} of {desired}.", running, desired))
-        }
-        _ if running > desired => Outcome::new(tr!(
-            "{count} pods are running, but the desired number is {desired}.",
-            count = capitalised(count),
-            desired = in_words(desired)
-        )),
-        1 => Outcome::new(tr!("The pod runs on {nodes}.", nodes))
-            .or_still(tr!("The pod keeps running.")),
-        2 => Outcome::new(tr!("Both pods run on {nodes}.", nodes))
-            .or_still(tr!("Both pods keep running.")),
-        _ => Outcome::new(tr!("All {count} pods run on {nodes}.", count, nodes))
-            .or_still(tr!("All {count} pods keep running.", count)),
+    let is_unused = |node: &NodeId| {
+        running > hosts.len() && !hosts.contains(*node) && is_ready(status, cluster.name(*node))
     };
+    let unused = cluster.running(Some(&KUBELET)).iter().filter(is_unused).collect();
 
-    let fault = fault_of_control_plane(now, cuts).map(|fault| lookup(fault).to_string());
-    outcome.because(fault.unwrap_or_else(|| about_machines(now, status, hosts)))
+    // Until a Deployment asks for pods, there is nothing to say about them.
+    let mut all = Vec::new();
+    if running + desired > 0 {
+        all.push(Outcome::Pods(Pods { running, desired, hosts, evicted, unused }));
+    }
+    if let Some(component) = missing_component(now, cuts) {
+        all.push(Outcome::Trouble(Trouble::Halted(component)));
+    } else if awaits_eviction(now, status) {
+        all.push(Outcome::Trouble(Trouble::AwaitsEviction(EVICTION)));
+    }
+    all
+}
+
+fn can_talk(cuts: &[(NodeId, NodeId)], one: NodeId, other: NodeId) -> bool {
+    !cuts.contains(&(one, other)) && !cuts.contains(&(other, one))
 }
 
 /// The first component that is missing on the way from etcd to a new pod.
-fn fault_of_control_plane(now: &Present, cuts: &[(NodeId, NodeId)]) -> Option<&'static str> {
+fn missing_component(now: &Present, cuts: &[(NodeId, NodeId)]) -> Option<Component> {
     let connected = |program: &Program, servers: NodeSet| -> NodeSet {
-        let talk = |one, other| !cuts.contains(&(one, other)) && !cuts.contains(&(other, one));
         let is_connected = |node: &NodeId| {
-            now.nodes.get(*node).is_some() && servers.iter().any(|server| talk(*node, server))
+            now.nodes.get(*node).is_some()
+                && servers.iter().any(|server| can_talk(cuts, *node, server))
         };
         now.nodes.witness.cluster().running(Some(program)).iter().filter(is_connected).collect()
     };
 
     let apis = connected(&API_SERVER, now.with_quorum);
-    if now.with_quorum.is_empty() {
-        Some(msg!("Kubelets work without etcd, but no pod can be created or replaced."))
-    } else if apis.is_empty() {
-        Some(msg!(
-            "No API server reaches etcd, so kubectl no longer works, and no pod can be created or replaced."
-        ))
-    } else if connected(&CONTROLLERS, apis).is_empty() {
-        Some(msg!("No controller manager is working, so no further pod can be created."))
-    } else if connected(&SCHEDULER, apis).is_empty() {
-        Some(msg!("No scheduler is working, so a new pod gets no node."))
-    } else if connected(&KUBELET, apis).is_empty() {
-        Some(msg!("No kubelet reaches the API server, so no node can start a pod."))
-    } else {
-        None
-    }
+    let working = [
+        (Component::Store, now.with_quorum),
+        (Component::ApiServer, apis),
+        (Component::Controllers, connected(&CONTROLLERS, apis)),
+        (Component::Scheduler, connected(&SCHEDULER, apis)),
+        (Component::Kubelet, connected(&KUBELET, apis)),
+    ];
+    working.into_iter().find(|(_, nodes)| nodes.is_empty()).map(|(component, _)| component)
 }
 
-/// What Kubernetes has done about the machines that have failed or have returned. `hosts` run at least one pod.
-fn about_machines(now: &Present, status: &ClusterStatus, hosts: NodeSet) -> String {
-    let cluster = now.nodes.witness.cluster();
-    let list = |nodes: NodeSet| cluster.translated_list(nodes.iter());
-    let machines = cluster.running(Some(&KUBELET));
-
-    if awaits_eviction(now, status) {
-        let time = EVICTION.in_prose();
-        return tr!(
-            "Kubernetes gives a failed node {time} to come back, and only then replaces its pods.",
-            time
-        );
-    }
-
-    let evicted = status
-        .objects
-        .of(Kind::Pod)
-        .into_iter()
-        .filter(|pod| pod.is_deleting && !is_ready(status, &pod.node));
-    let evicted: NodeSet = evicted.filter_map(|pod| cluster.node(&pod.node)).collect();
-    if !(evicted & hosts).is_empty() {
-        let nodes = list(evicted & hosts);
-        return tr!(
-            "Kubernetes has replaced what ran on {nodes}, but cannot reach the old containers to stop them.",
-            nodes
-        );
-    }
-    if !evicted.is_empty() {
-        let nodes = list(evicted);
-        return tr!(
-            "{nodes} did not come back in time, so Kubernetes has replaced what ran there.",
-            nodes
-        );
-    }
-
-    let ready: NodeSet =
-        machines.iter().filter(|node| is_ready(status, cluster.name(*node))).collect();
-    if status.running() > hosts.len() && !(ready - hosts).is_empty() {
-        return tr!(
-            "Kubernetes does not move running pods to {nodes}.",
-            nodes = list(ready - hosts)
-        );
-    }
-    String::new()
-}
-
-/// A member without a quorum learns of no commit, so its watches get no events.
-fn of_watches(now: &Present) -> Vec<Outcome> {
-    let mut outcomes: Vec<Outcome> = Vec::new();
+/// Each client's lease for the lock, and its own watch. The watches that the lock sets are part of waiting for it.
+fn of_clients(now: &Present, cuts: &[(NodeId, NodeId)]) -> Vec<Outcome> {
+    let mut all = Vec::new();
     for (node, process) in now.nodes.all() {
-        let Etcd::Server(server) = process else { continue };
-        for (call, watch) in &server.watchers.0 {
-            let is_known = outcomes.iter().any(|known| known.client == Some(call.client));
-            if is_known || now.nodes.witness.cluster().program(call.client) == Some(&API_SERVER) {
-                continue;
-            }
+        let Etcd::Client(client) = process else { continue };
+        let number = client.mutex.lease;
+        if client.mutex.belief.lock != Lock::None && now.ghost.store.lease(number).is_some() {
+            all.push(Outcome::Session { client: node, tenure: Tenure::Lease, number });
+        }
 
-            let (client, member) = (now.nodes.name(call.client), now.nodes.name(node));
-            let outcome = if now.with_quorum.contains(node) {
-                Outcome::new(tr!("{client}'s watch gets its events from {member}.", client, member))
-                    .or_still(tr!("{client}'s watch still gets its events.", client))
-            } else {
-                let says = match now.ghost.store.next_events(&watch.keys, watch.from).is_empty() {
-                    true => tr!("{client}'s watch gets no more events.", client),
-                    false => tr!("{client}'s watch has fallen behind.", client),
-                };
-                let reason = tr!(
-                    "It is served by {member}, which cannot reach a majority, and so learns of no new write.",
-                    member
-                );
-                Outcome::new(says).because(reason).as_trouble()
-            };
-            outcomes.push(outcome.of_client(call.client));
+        let mut watches = client.watches.all().filter_map(|(watch, member)| Some((watch, member?)));
+        let is_served = |server: NodeId| {
+            let Some(Etcd::Server(member)) = now.nodes.get(server) else { return false };
+            can_talk(cuts, node, server)
+                && member.watchers.0.iter().any(|(call, _)| call.client == node)
+        };
+        let Some((watch, server)) = watches.rfind(|(_, server)| is_served(*server)) else {
+            continue;
+        };
+
+        // A member without a quorum learns of no commit, so its watches get no events.
+        if now.with_quorum.contains(server) {
+            all.push(Outcome::Watch { client: node, server, events: client.events.len() });
+        } else {
+            let is_behind = !now.ghost.store.next_events(&watch.keys, watch.from).is_empty();
+            all.push(Outcome::Trouble(Trouble::StarvedWatch { client: node, server, is_behind }));
         }
     }
-    outcomes
+    all
 }

@@ -75,7 +75,8 @@ rules! {
         "A request that takes too long fails with an error. A write that timed out may still be committed later.",
         ["after request-timeout: reply \"request timed out\""],
         what "{client}'s request times out at {me}.",
-        why "{reason}.";
+        why "{reason}.",
+        decides Reply;
 
     CONFIRM_READS = "confirm-reads", "etcd, v3_server.go", safety(&[], "Fresh Reads"),
         "For a linearizable read, the leader confirms that it is still the leader and returns its commit index as the read index.",
@@ -95,7 +96,8 @@ rules! {
         ["read"],
         what "{me} serves {client}'s read locally, at revision {revision}.",
         why "A serializable read does not contact any other member.",
-        claims [is reached(me, revision)];
+        claims [is reached(me, revision)],
+        decides Reply;
 
     SERVE_WHEN_READY = "serve-when-ready", "etcd, embed/serve.go", Switch::Fixed,
         "After a member starts, it serves no reads until it has caught up with a leader. This includes serializable reads.",
@@ -116,19 +118,22 @@ rules! {
         ["for each revision ≥ next: send its changes"],
         also "{me} sends {client} the events of revision {revision}.",
         why "It has applied that revision, which changes a key that {client} watches.",
-        claims [mentions sent(), is told(me, client, Event), is reached(me, revision)];
+        claims [mentions sent(), is told(me, client, Event), is reached(me, revision)],
+        decides Watch;
 
     REFUSE_COMPACTED = "refuse-compacted", "etcd, watcher_group.go", safety(&[], "Watch Complete"),
         "If a watch needs a revision that has been compacted, the member cancels the watch and reports the oldest revision still available.",
         ["if next < compacted: cancel"],
         what "{me} cancels {client}'s watch.",
-        why "The watch needs revision {from}, but all revisions before {compacted} have been compacted.";
+        why "The watch needs revision {from}, but all revisions before {compacted} have been compacted.",
+        decides WatchEnd;
 
     REQUIRE_LEADER = "require-leader", "etcd, interceptor.go", Switch::Fixed,
         "If a member has no leader, it rejects new watches that require a leader. After three election timeouts without a leader, the member also cancels existing watches that require a leader.",
         ["if no leader and require-leader: cancel"],
         what "{me} cancels {client}'s watch.",
-        why "The watch requires a leader, but {me} has none.";
+        why "The watch requires a leader, but {me} has none.",
+        decides WatchEnd;
 
     RENEW = "renew", "etcd, v3_server.go and lessor.go", Switch::Fixed,
         "A lease renewal does not go through the log. The leader extends the lease in memory. It does not ask a quorum to confirm its leadership first, unless its Raft event loop has stalled for three clock ticks. A partitioned leader therefore keeps renewing leases until it steps down.",
@@ -155,13 +160,15 @@ rules! {
         "Only the leader's clock determines when a lease expires. Once a lease has expired, the leader revokes it by appending an entry to the log.",
         ["on the leader, if expires ≤ now: propose revoke"],
         what "Lease {lease} has expired according to {me}'s clock.",
-        why "{reason}.";
+        why "{reason}.",
+        decides Expiry;
 
     EXTEND_LEASES = "extend-leases", "etcd, lessor.go", safety(&[], "Lease Kept"),
         "A new leader resets every lease to its full TTL plus one election timeout.",
         ["for each lease: expires ← now + ttl + election timeout"],
         what "{me} resets every lease to its full TTL plus {extra}.",
-        why "As a new leader, it does not know when each lease was last renewed.";
+        why "As a new leader, it does not know when each lease was last renewed.",
+        decides Extension;
 
     PROTECT_QUORUM = "protect-quorum", "etcd, server.go", Switch::Fixed,
         "If strict-reconfig-check is on (the default), etcd rejects a membership change that could cause a loss of quorum. This check treats a member as down if it is new or has been connected for less than 5 s. etcd does allow removing a member that is down, or adding a member to a cluster with one voter.",
@@ -214,7 +221,8 @@ rules! {
         "A member exits one second after it applies the log entry that removes it from the cluster, or as soon as a peer tells it that it has been removed.",
         ["on learning of my removal: exit"],
         what "{member} exits.",
-        why "It has been permanently removed from the cluster.";
+        why "It has been permanently removed from the cluster.",
+        decides Exit;
 
     HEAR = "hear", "etcd, retry.go", Switch::Fixed,
         "A client does not retry a put, a delete or a transaction that it has already sent, because etcd might apply the request twice.",
@@ -228,20 +236,23 @@ rules! {
         ["fail all requests to this server", "server ← the next server"],
         what "{me} has lost its connection to {server}.",
         why "No reply can arrive on that connection, so its open requests fail.",
-        claims [is lost(me, server)];
+        claims [is lost(me, server)],
+        decides Reply;
 
     RESUME_WATCH = "resume-watch", "etcd, client/v3/watch.go", Switch::Fixed,
         "A watch survives a lost connection. The client library resumes the watch at another member, starting just after the revision of the last event that the client received. The application does not notice the interruption.",
         ["on a lost connection: watch from the next revision, at any member"],
         what "{me} asks {server} to resume its watch from revision {from|\"now\"}.",
         why "The watch was interrupted, and any member can continue it.",
-        claims [is sent(me, server)];
+        claims [is sent(me, server)],
+        decides Watch;
 
     GIVE_UP = "give-up", "Our own rule, after etcd, client design", Switch::Fixed,
         "A client closes its connection to a server that does not reply in time.",
         ["at the deadline: close the connection"],
         what "{me} closes its connection to {server}.",
-        why "No reply arrived before the deadline.";
+        why "No reply arrived before the deadline.",
+        decides Reply;
 
     CANCEL = "cancel", "etcd, watchable_store.go", Switch::Fixed,
         "An etcd watch stays active after it delivers an event, and runs until the client cancels it.",
@@ -268,5 +279,6 @@ rules! {
         ["if the last reply is older than the ttl: the session is done"],
         what "{me} treats lease {lease} as lost.",
         why "A full TTL has passed without a successful renewal, so the lease may have expired.",
-        claims [mentions lost()];
+        claims [mentions lost()],
+        decides Doubt;
 }

@@ -39,7 +39,7 @@ impl Watches {
     }
 
     /// Each watch with its member, which is `None` while the watch waits to resume.
-    pub fn all(&self) -> impl Iterator<Item = (&Watch, Option<NodeId>)> {
+    pub fn all(&self) -> impl DoubleEndedIterator<Item = (&Watch, Option<NodeId>)> {
         self.streams.iter().map(|it| (&it.watch, it.call.map(|(_, member)| member)))
     }
 

@@ -13,7 +13,7 @@ use quorarium_engine::protocol::headline::{HeadlineFacts, asserting, capitalised
 use quorarium_engine::protocol::inspect::Variable;
 use quorarium_engine::protocol::invariant::Invariant;
 use quorarium_engine::protocol::key_moment::{KeyMoment, LastStep};
-use quorarium_engine::protocol::outcome::Outcome;
+use quorarium_engine::protocol::outcome::{LockHolders, LockKind, Outcome};
 use quorarium_engine::protocol::shared_vec::SharedVec;
 use quorarium_engine::protocol::value::Value;
 use quorarium_engine::protocol::waiting::Task;
@@ -70,6 +70,7 @@ pub struct Observer {
     is_contested: bool,
     /// The last write, if a later holder had already written. It is kept until the lock changes hands.
     late: Option<Arrival>,
+    last_write: Option<Outcome>,
 }
 
 impl Observer {
@@ -133,6 +134,9 @@ impl Observer {
     /// Checks Tokens Rise after the resource has received a write.
     pub(crate) fn see_write(&mut self, resource: &Resource) -> Option<(&'static str, String)> {
         let last = resource.0.last()?;
+        let (number, client, is_accepted) = (resource.0.len(), last.client, last.is_taken);
+        self.last_write = Some(Outcome::LockedWrite { number, client, is_accepted });
+
         let (token, highest) =
             (last.write.token, resource.taken(&last.write.lock).map(|it| it.write.token).max()?);
         self.late = (token < highest).then(|| last.clone());
@@ -212,71 +216,24 @@ impl Observer {
         )
     }
 
-    /// Who holds the lock, and who only believes so.
-    pub(crate) fn outcome<S: Service>(&self, now: &Present<S>) -> Option<Outcome> {
-        let kind = self.lock.as_ref()?.kind;
+    /// Who holds the lock, who only believes so, and what the resource has done with the last write.
+    pub(crate) fn outcomes<S: Service>(&self, now: &Present<S>) -> Vec<Outcome> {
+        let Some(lock) = &self.lock else { return Vec::new() };
+        let kind = match lock.kind {
+            Kind::Election => LockKind::Election,
+            Kind::Controller => LockKind::Controller,
+            _ => LockKind::Lock,
+        };
+
         let Holding { holders, believers } = self.now();
-        let list = |nodes: NodeSet| now.nodes.witness.cluster().translated_list(nodes.iter());
-        let holder = &list(holders);
-
-        let (says, still) = match (kind, holders.len()) {
-            (Kind::Election | Kind::Controller, 0) => {
-                (tr!("No client is elected.").into(), tr!("No client is elected.").into())
-            }
-            (Kind::Controller, _) => (
-                tr!("{holder} is the controller.", holder),
-                tr!("{holder} is still the controller.", holder),
-            ),
-            (Kind::Election, _) => (
-                tr!("{holder} wins the clients' election.", holder),
-                tr!("{holder} still leads the clients.", holder),
-            ),
-            (_, 0) => (tr!("The lock is free.").into(), tr!("The lock is still free.").into()),
-            (_, 1) => (
-                tr!("{holder} holds the lock.", holder),
-                tr!("{holder} still holds the lock.", holder),
-            ),
-            _ => (
-                tr!("{holders} share the lock.", holders = holder),
-                tr!("{holders} still share the lock.", holders = holder),
-            ),
-        };
-
-        let mistaken = believers - holders;
-        let reason = if let Some(late) = &self.late {
-            let client = now.nodes.name(late.client);
-            match late.is_taken {
-                true => tr!(
-                    "The resource accepted a late write that {client} sent after losing the lock.",
-                    client
-                ),
-                false => tr!(
-                    "The resource rejected a late write from {client}, because of its old fencing token.",
-                    client
-                ),
-            }
-        } else if let Some(client) = mistaken.iter().next() {
-            let client = now.nodes.name(client);
-            match kind {
-                Kind::Election | Kind::Controller => {
-                    tr!("{client} has not noticed, and still acts as if elected.", client)
-                }
-                _ => tr!("{client} has not noticed, and still acts as the lock's holder.", client),
-            }
-        } else if let Some(client) = (holders - believers)
+        let asking = self
+            .asking
             .iter()
-            .find(|node| now.nodes.get(*node).is_some() && now.with_quorum.is_empty())
-        {
-            tr!(
-                "{client} cannot be sure of that, and so stops using the lock, which no other client can get either.",
-                client = now.nodes.name(client)
-            )
-        } else if now.with_quorum.is_empty() && !holders.is_empty() {
-            tr!("Without a majority, the lock cannot pass to another client.").into()
-        } else {
-            String::new()
-        };
-        Some(Outcome::new(says).or_still(still).because(reason))
+            .filter(|(node, wanted)| wanted.contends_with(lock) && now.nodes.get(*node).is_some());
+        let waiting = asking.map(|(node, _)| *node).collect::<NodeSet>() - holders;
+        let lock =
+            LockHolders { kind, holders, believers, waiting, is_contested: self.is_contested };
+        [Outcome::Lock(lock)].into_iter().chain(self.last_write.clone()).collect()
     }
 
     /// The headline's facts if an earlier holder wrote after a later one.

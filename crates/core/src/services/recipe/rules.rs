@@ -28,14 +28,16 @@ rules! {
         "When a waiting client receives a watch event, it cannot assume that it now holds the lock. The client that it was watching may have left the queue without ever getting the lock.",
         ["on an event: list again"],
         what "{me} reads the lock's queue again, because its watch has fired.",
-        why "The event for {node} does not say which client holds the lock now.";
+        why "The event for {node} does not say which client holds the lock now.",
+        decides Recheck;
 
     STOP_WHEN_DISCONNECTED = "stop-when-disconnected", "Our own rule, after Curator, ConnectionState.java; etcd, session.go", safety(&[], "One Holder"),
         "The application must stop using its lock when the client library reports that the connection is lost (ZooKeeper) or that the session has ended (etcd). Neither client library forces the application to stop.",
         ["ZooKeeper, on disconnected: held → suspended", "etcd, a full TTL after the last renewal: held → lost"],
         what "{me} stops assuming it holds the lock {path}.",
         why "The service could give the lock to another client without {me} finding out.",
-        claims [not believes_lock(me)];
+        claims [not believes_lock(me)],
+        decides Doubt;
 
     GO_ON = "go-on", "ZooKeeper, Sessions", Switch::Fixed,
         "A client keeps its lock as long as its session or lease has not expired.",
@@ -49,14 +51,16 @@ rules! {
         ["on expired: lost", "after a delay: start over"], line 0,
         also "{me} gives up its claim to {path}.",
         why "It can no longer rely on its entry, so it will start over after a delay.",
-        claims [not believes_lock(me)];
+        claims [not believes_lock(me)],
+        decides Doubt;
 
     RELEASE = "release", "ZooKeeper, Recipes: Locks", Switch::Fixed,
         "To release a lock, a client first stops treating the lock as held, and only then deletes its own entry from the lock's queue.",
         ["lock ← none", "delete my own node"],
         what "{me} gives up its claim to {path}.",
         why "{reason}.",
-        claims [not believes_lock(me)];
+        claims [not believes_lock(me)],
+        decides Release;
 
     REFUSE = "refuse", "Our own rule", Switch::Fixed,
         "A client runs one recipe (such as a lock) at a time, and starts work only when it believes that it holds the lock.",
@@ -81,11 +85,13 @@ rules! {
         "The resource that the lock protects knows nothing about the lock service. If fencing is off, the resource accepts every write.",
         ["accept the write"],
         what "The resource accepts {client}'s write with fencing token {token}.",
-        why "{reason}.";
+        why "{reason}.",
+        decides LockedWrite;
 
     FENCE = "fence", "Chubby §2.4", safety(&[], "Tokens Rise"),
         "If fencing is on, the resource rejects a write whose fencing token is lower than the highest token that it has accepted so far. The resource compares tokens across all clients, not separately for each client.",
         ["if token < highest token accepted from any client: reject"],
         what "The resource rejects {client}'s write.",
-        why "The resource has already accepted fencing token {highest}, so token {token} is stale.";
+        why "The resource has already accepted fencing token {highest}, so token {token} is stale.",
+        decides LockedWrite;
 }

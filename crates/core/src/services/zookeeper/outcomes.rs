@@ -1,32 +1,50 @@
-//! What ZooKeeper's clients see: the lock, what their recipes have read or else the latest znode, and the loss of a session.
+//! What ZooKeeper's clients see: the lock, what their recipes have read or else the znodes, their sessions and their watches.
 
 use super::ZooKeeper;
 use super::client::Client;
+use super::command::{Error, Outcome as Answer};
 use super::copies::copies;
 use super::handle::{Handle, State};
 use super::invariants::clients;
 use super::view::is_outdated;
 use crate::services::contract::Present;
-use crate::services::recipe::{Kind, Lock};
+use crate::services::recipe::Kind;
 use quorarium_engine::protocol::cluster::NodeId;
-use quorarium_engine::protocol::outcome::Outcome;
+use quorarium_engine::protocol::outcome::{Freshness, Outcome, Tenure, Topic};
 use quorarium_engine::protocol::time::Micros;
-use quorarium_engine::translation::tr;
-use quorarium_engine::wording::and_list;
 
 pub fn all(now: &Present<ZooKeeper>) -> Vec<Outcome> {
-    let readers = clients(&now.nodes).into_iter();
-    let read = readers.filter_map(|(node, client, handle)| of_reader(now, node, client, handle));
-    let sessions = clients(&now.nodes).into_iter();
-    let renewed =
-        sessions.filter_map(|(node, client, handle)| of_session(now, node, client, handle));
-    let mut all = Vec::from_iter(now.ghost.locks.outcome(now).into_iter().chain(read));
+    let clients = clients(&now.nodes);
+    let mut all = now.ghost.locks.outcomes(now);
+    all.extend(
+        clients.iter().filter_map(|(node, client, handle)| of_recipe(now, *node, client, handle)),
+    );
 
     // Without a recipe, the clients are interested in the znodes themselves.
     if all.is_empty() {
-        all.push(copies(now.ghost, &now.nodes, "").outcome(now.nodes.witness.cluster()));
+        all = copies(now.ghost, &now.nodes, "").outcomes();
     }
-    all.extend(renewed);
+
+    for (node, client, handle) in clients {
+        if now.ghost.tree.sessions.iter().any(|(session, _)| *session == handle.session) {
+            all.push(Outcome::Session {
+                client: node,
+                tenure: Tenure::Session,
+                number: handle.session.number,
+            });
+        }
+
+        // The watches that a recipe sets are part of what it has read or waits for.
+        let is_watching = !handle.watches.0.is_empty()
+            || (!client.events.is_empty() && now.ghost.locks.lock.is_none());
+        if is_watching && handle.state == State::Connected && client.program.recipe().is_none() {
+            all.push(Outcome::Watch {
+                client: node,
+                server: handle.server,
+                events: client.events.len(),
+            });
+        }
+    }
     all
 }
 
@@ -37,62 +55,34 @@ pub fn patience(now: &Present<ZooKeeper>) -> Micros {
     longest + longest
 }
 
-/// A client whose session has expired, once it knows that.
-fn of_session(
+fn of_recipe(
     now: &Present<ZooKeeper>,
     node: NodeId,
-    Client { program, .. }: &Client,
+    client: &Client,
     handle: &Handle,
 ) -> Option<Outcome> {
-    let client = now.nodes.name(node);
-    let is_open = now.ghost.tree.sessions.iter().any(|(session, _)| *session == handle.session);
-    let is_renewed =
-        now.ghost.expired.contains(node) && is_open && handle.state == State::Connected;
-    let says = match handle.state {
-        State::Expired => tr!("{client} learns that the session has expired.", client),
-        _ if is_renewed && program.belief.lock == Lock::Waiting => {
-            tr!(
-                "{client}'s session has expired, so {client} has to queue for the lock again.",
-                client
-            )
-        }
-        _ if is_renewed => {
-            tr!("{client}'s session has expired, and {client} has opened a new one.", client)
-        }
-        _ => return None,
-    };
-    Some(Outcome::new(says).or_still("").of_client(node))
-}
-
-fn of_reader(
-    now: &Present<ZooKeeper>,
-    node: NodeId,
-    Client { program, .. }: &Client,
-    handle: &Handle,
-) -> Option<Outcome> {
-    let (client, known) = (now.nodes.name(node), &and_list(&program.knows));
-    let outcome = match program.recipe()?.kind {
-        Kind::Discover | Kind::Config if handle.state != State::Connected && !known.is_empty() => {
-            Outcome::new(tr!(
-                "{client} is disconnected, and has only the result of an earlier read: {known}.",
-                client,
-                known
-            ))
-        }
-        Kind::Discover if known.is_empty() => {
-            Outcome::new(tr!("{client} finds no instance of the service.", client))
-        }
-        Kind::Discover => {
-            Outcome::new(tr!("{client} finds the service at {known}.", client, known))
-                .or_still(tr!("{client} still finds the service at {known}.", client, known))
-        }
-        Kind::Config if !known.is_empty() => {
-            Outcome::new(tr!("{client} has the configuration {known}.", client, known))
-                .or_still(tr!("{client} still has the configuration {known}.", client, known))
+    let known = Vec::from_iter(client.program.knows.iter().map(ToString::to_string));
+    let topic = match client.program.recipe()?.kind {
+        Kind::Discover => Topic::Instances,
+        Kind::Config if !known.is_empty() => Topic::Configuration,
+        // A controller writes to ZooKeeper itself, which is then the resource that fences it off.
+        Kind::Controller
+            if matches!(
+                client.heard,
+                Some(Answer::Error(Error::BadVersion | Error::SessionExpired))
+            ) =>
+        {
+            return Some(Outcome::LockedWrite { number: 0, client: node, is_accepted: false });
         }
         _ => return None,
     };
 
-    let reason = if is_outdated(now.ghost, program) { tr!("That is out of date.") } else { "" };
-    Some(outcome.of_client(node).because(reason))
+    let freshness = if handle.state != State::Connected {
+        Freshness::Disconnected
+    } else if is_outdated(now.ghost, &client.program) {
+        Freshness::Outdated
+    } else {
+        Freshness::Current
+    };
+    Some(Outcome::Knows { client: node, topic, known, freshness })
 }

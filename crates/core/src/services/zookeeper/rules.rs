@@ -67,7 +67,8 @@ rules! {
         ["reply from my local tree"],
         what "{me} replies to {client} with \"{answer}\".",
         why "{me} used its own copy of the tree, which is at zxid {zxid}.",
-        claims [is told(me, client)];
+        claims [is told(me, client)],
+        decides Reply;
 
     READ_BEHIND_OWN_WRITES = "read-behind-own-writes", "ZooKeeper, CommitProcessor.java", safety(&[], "Single System Image"),
         "A server does not serve a client's read until that client's earlier write and sync requests have completed.",
@@ -96,7 +97,8 @@ rules! {
         ["on apply: send the event", "remove the watch"],
         what "{me} notifies {client} that {event}.",
         why "{client} had a watch on that znode, and a watch fires only once.",
-        claims [is told(me, client)];
+        claims [is told(me, client)],
+        decides Watch;
 
     HEAR_EVENT = "hear-event", "ZooKeeper, Watches", Switch::Fixed,
         "A watch event says what kind of change happened to a znode, but does not include the znode's data.",
@@ -142,12 +144,14 @@ rules! {
         ["on the leader, if expires ≤ now: propose closeSession"],
         what "{me} proposes transaction {zxid} to close {client}'s session.",
         why "The session has timed out, because {me} has seen no activity from it for more than {timeout}.",
-        claims [is in_history(me, zxid)];
+        claims [is in_history(me, zxid)],
+        decides Expiry;
 
     EXTEND_SESSIONS = "extend-sessions", "ZooKeeper, LeaderZooKeeperServer.java", safety(&[], "Session Kept"),
         "A new leader resets every session's timer to the full timeout.",
         ["for each session: expires ← now + timeout"],
-        also "{leader} resets every session's timer to the full timeout.";
+        also "{leader} resets every session's timer to the full timeout.",
+        decides Extension;
 
     HANG_UP = "hang-up", "ZooKeeper, FinalRequestProcessor.java", Switch::Fixed,
         "If a server finds that a client's session has ended or moved to another server, it closes the connection without telling the client why.",
@@ -175,12 +179,14 @@ rules! {
     CONNECTION_LOSS = "connection-loss", "ZooKeeper, Sessions", Switch::Fixed,
         "If a client's connection breaks, each of its pending requests fails with ConnectionLoss. The servers may have applied such a request anyway.",
         ["for each pending request: ConnectionLoss"],
-        why "{me} cannot tell whether its request \"{request}\" succeeded.";
+        why "{me} cannot tell whether its request \"{request}\" succeeded.",
+        decides Reply;
 
     FAIL_UNSENT = "fail-unsent", "ZooKeeper, ClientCnxn.java", Switch::Fixed,
         "If a client cannot connect to any server, each request that it has not sent fails with ConnectionLoss.",
         ["for each queued request: ConnectionLoss"],
-        why "No server has accepted a connection from {me}, so its request \"{request}\" fails before it has left the client.";
+        why "No server has accepted a connection from {me}, so its request \"{request}\" fails before it has left the client.",
+        decides Reply;
 
     RECONNECT = "reconnect", "ZooKeeper, ClientCnxn.java", Switch::Fixed,
         "When a client is disconnected, it tries to resume its session on the next server in its list.",
@@ -216,13 +222,15 @@ rules! {
         "An expired session cannot be resumed. A client that goes on needs a new session, which does not own the old session's ephemeral znodes or its locks. With renew-session off, only recipes open a new session by themselves.",
         ["if my session has expired: open a new one"],
         what "{me}'s old session has expired, and its ephemeral znodes are gone.",
-        why "{me} goes on in a new session, which holds none of the old session's locks.";
+        why "{me} goes on in a new session, which holds none of the old session's locks.",
+        decides NewSession;
 
     STAY_EXPIRED = "stay-expired", "ZooKeeper, Sessions", Switch::Fixed,
         "With renew-session off, a client whose session has expired fails every request with SessionExpired. The application must close that client before it can open a new session.",
         ["if my session has expired: fail with SessionExpired"],
         what "{me}'s request fails with SessionExpired.",
-        why "{me}'s session has expired, so {me} sends no request until it is closed.";
+        why "{me}'s session has expired, so {me} sends no request until it is closed.",
+        decides Reply;
 
     LEAVE_EXPIRED = "leave-expired", "ZooKeeper, Sessions", Switch::Fixed,
         "Closing a client whose session has expired takes no message, because the servers have already ended that session.",

@@ -121,7 +121,11 @@ pub fn skipped_in_what_if(session: &Session, from: u64, deciding: &[u64]) -> Vec
     moments.retain(|step| (from + 1..=last).contains(step));
 
     let (idle, watched) = skipped_in_story(session, from);
-    if watched + HOLD_MS * moments.len() as u64 <= WHAT_IF_MS {
+
+    // A step that changes no variable looks idle, although it may give a client its result.
+    let hides_decision =
+        deciding.iter().any(|step| idle.iter().any(|stretch| stretch.contains(&(step - 1))));
+    if watched + HOLD_MS * moments.len() as u64 <= WHAT_IF_MS && !hides_decision {
         return idle;
     }
 

@@ -82,17 +82,20 @@ rules! {
         what "{me} becomes the leader for ballot {ballot}.",
         why "{me} has counted promises for ballot {ballot} from {promises} ({count} of {size} nodes).",
         claims [is elected(me, ballot)],
-        counts promises through COUNT_PROMISE: "elected {me}";
+        counts promises through COUNT_PROMISE: "elected {me}",
+        decides Election;
     ADOPT_REPORTED = "adopt-reported", "PMS §2.2, P2c", safety(&["own_value", "empty_promise"], "Agreement"),
         "If a promise reports an accepted value for a slot, the new leader proposes that value again in its own ballot.",
         ["for each slot not decided with reported[slot]:", "  propose (ballot, slot, reported[slot].value)"], line 1,
         what "{me} proposes {value} in slot {slot}.",
-        why "An acceptor reported that it had accepted {value} for slot {slot} in ballot {old}.";
+        why "An acceptor reported that it had accepted {value} for slot {slot} in ballot {old}.",
+        decides Adoption;
     FILL_GAPS = "fill-gaps", "PMS §3", Switch::Liveness { flags: &["no_gap_fill"] },
         "If no promise reports a value for an undecided slot, but a later slot is reported or chosen, the new leader fills the gap with a no-op, so that the later slots can be executed.",
         ["for each other slot not decided, below nextSlot:", "  propose (ballot, slot, noop)"], line 1,
         what "{me} proposes a no-op in slot {slot}.",
-        why "{me} has no value to adopt for slot {slot}, and slot {last} cannot be executed until this gap is filled.";
+        why "{me} has no value to adopt for slot {slot}, and slot {last} cannot be executed until this gap is filled.",
+        decides Gap;
     PREEMPTED = "preempted", "DSLabs, lab 3", Switch::Fixed,
         "If a candidate or leader sees a ballot higher than its own, it steps down and becomes a follower. The node does not immediately start a new ballot.",
         ["on any message with b > ballot:", "  ballot := b", "  become follower"], line 2,

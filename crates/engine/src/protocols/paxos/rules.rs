@@ -70,7 +70,8 @@ rules! {
         "If any promise reports an accepted proposal, the proposer must propose a reported value instead of its own value.",
         ["if some promise reports a proposal:", "  value := the value of the highest-numbered one"], line 1,
         what "{me} will propose {value}.",
-        why "The highest-numbered proposal reported in the promises is {highest}. With a rule off, {me} does not adopt {ignored|}.";
+        why "The highest-numbered proposal reported in the promises is {highest}. With a rule off, {me} does not adopt {ignored|}.",
+        decides Adoption;
     HIGHEST_NUMBERED = "highest-numbered", "PMS §2.2, P2c(b)", safety(&["lowest_ballot_value", "any_reported_value"], "Agreement"),
         "If the promises report several accepted proposals, the proposer adopts the value of the highest-numbered proposal, because the lower-numbered proposals may have been superseded.",
         ["value := the value of the highest-numbered reported proposal"];
@@ -152,7 +153,8 @@ rules! {
         "If a proposer times out or receives a Nack, it retries with a higher proposal number. If the timing is unlucky, two proposers can keep preempting each other forever.",
         ["on retry timer:", "  start Phase 1 with a fresh number"],
         what "{me} times out waiting for replies to proposal {unfinished|}, and retries. {me} retries after abandoning proposal {abandoned|}.",
-        why "{me} had only {promises|} of the {needed} promises that it needed. {me} had only {accepts|} of the {needed} replies that it needed in Phase 2. An acceptor had promised a higher number than {rejected|}, and {me}'s backoff has ended.";
+        why "{me} had only {promises|} of the {needed} promises that it needed. {me} had only {accepts|} of the {needed} replies that it needed in Phase 2. An acceptor had promised a higher number than {rejected|}, and {me}'s backoff has ended.",
+        decides Retry;
 
     RESTART = "restart", "PMS §2.5", Switch::Fixed,
         "When a node starts, it recovers only the state that it wrote to stable storage.",

@@ -123,7 +123,8 @@ rules! {
         line 2,
         what "{me} commits {request} with sequence number {sequence}.",
         why "It has Commits from {signers}.",
-        claims [is committed(me, request, sequence)];
+        claims [is committed(me, request, sequence)],
+        decides Reply;
     EXECUTE = "execute", "PBFT §4.2", Switch::Fixed,
         "A replica executes the committed requests in order of sequence number, and replies directly to each client.",
         ["when n is committed and n - 1 is executed:", "  execute m", "  send Reply(result) to the client"],
@@ -210,7 +211,8 @@ rules! {
         line 1,
         what "{me} becomes the primary of view {view}. It multicasts a {sent|}.",
         why "It has ViewChanges from {signers}. Here the first replica has view 1, whereas the paper's first replica has view 0.",
-        claims [is primary(me, view), is sent(me, sent)];
+        claims [is primary(me, view), is sent(me, sent)],
+        decides Election;
     HIGHEST_VIEW = "highest-view", "PBFT §4.4", safety(&["prefer_lowest_view"], "SafetyInv"),
         "For each sequence number after the latest stable checkpoint, a new view keeps the request that was prepared in the highest view. A gap gets a null request.",
         ["for each n from min-s + 1 to max-s:", "  O[n] := the request prepared in the highest view", "          or else a null request"],

@@ -62,12 +62,14 @@ rules! {
         ["when W replicas have acknowledged:", "  reply to the client"], line 1,
         what "{me} completes {client}'s {kind} of {key}. The result is {value|}.",
         why "{me} has counted acknowledgments of {write}, with timestamp {timestamp}, from a write quorum: {replicas}.",
-        claims [is write_quorum(replicas)];
+        claims [is write_quorum(replicas)],
+        decides Reply;
     RETURN_NEWEST = "return-newest", "Attiya, Bar-Noy and Dolev 1995", Switch::Fixed,
         "A read returns the value with the highest timestamp in its read quorum. If no replica in that quorum has a value, there is nothing to write back.",
         ["when a read has nothing to write back:", "  reply with the newest value, if any"], line 1,
         what "{me} ends {client}'s read with the value {value|}. {me} ends {client}'s read, which has found {empty|} empty.",
-        why "With the rule off, {me} does not write {value|} back. No replica in its read quorum ({replicas}) has a value for {empty|}, so there is nothing to write back.";
+        why "With the rule off, {me} does not write {value|} back. No replica in its read quorum ({replicas}) has a value for {empty|}, so there is nothing to write back.",
+        decides Reply;
     LATE_REPLY = "late-reply", "Lynch and Shvartsman 1997", Switch::Fixed,
         "A reply counts only for the operation and the phase that it belongs to.",
         ["on a reply to a phase that is over:", "  ignore it"], line 1,

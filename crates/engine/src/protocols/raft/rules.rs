@@ -107,7 +107,8 @@ rules! {
         what "{me} becomes the leader of term {term}.",
         why "{me} reached a quorum with the votes of {voters} ({votes}).",
         claims [is elected(me, term)],
-        counts voters through COUNT_VOTE: "elected {me}";
+        counts voters through COUNT_VOTE: "elected {me}",
+        decides Election;
     LOST_ELECTION = "lost-election", "etcd-io/raft, stepCandidate", Switch::Fixed,
         "If a candidate receives so many rejections that it can no longer win the election, it immediately becomes a follower. In the paper, the candidate waits for its election timeout instead.",
         ["on a rejected vote:", "  if the rest cannot form a majority:", "    become follower"], line 2,
@@ -245,7 +246,8 @@ rules! {
         "With PreVote, a server does not start an election as soon as it times out. It first asks the other servers whether they would vote for it, without incrementing its term or changing any vote.",
         ["on election timeout, with pre-vote:", "  send PreVote with currentTerm + 1 to all others", "  if a majority grants it: start the election"], line 1,
         what "{me} starts a PreVote round for term {term}.",
-        why "{me}'s election timer fired. {me}'s log ends at {last}.";
+        why "{me}'s election timer fired. {me}'s log ends at {last}.",
+        decides PreVote;
     WOULD_VOTE = "would-vote", "Raft thesis §9.6", Switch::Fixed,
         "A server grants a PreVote if it has not heard from a leader recently and the candidate's log is at least as up to date as its own.",
         ["on PreVote:", "  if not heard from a leader recently", "  and candidate's log is at least as up to date:", "    grant"], line 3,
@@ -445,7 +447,8 @@ rules! {
         ["if nextIndex[f] <= lastIncludedIndex:", "  send InstallSnapshot to f"], line 1,
         what "{me} sends {follower} a chunk of a snapshot that ends at index {index}.",
         why "{me} has already compacted the next entry that {follower} needs.",
-        claims [is sent(me, follower)];
+        claims [is sent(me, follower)],
+        decides CatchUp;
     REFUSE_OLD_SNAPSHOT = "refuse-old-snapshot", "Raft Figure 13", Switch::Fixed,
         "A server rejects InstallSnapshot from an earlier term.",
         ["on InstallSnapshot with term < currentTerm:", "  reply immediately"], line 1,
@@ -494,17 +497,20 @@ rules! {
         "After a read arrives, the leader sends a message to its followers and serves the read once a majority has acknowledged that message. These acknowledgments prove that there was no newer leader when the read arrived.",
         ["on replies from a majority:", "  reply from the state machine"], line 1,
         what "{me} serves {client}'s read from its state machine.",
-        why "After {client}'s read arrived, a quorum ({servers}) acknowledged {me} as the leader. {me} has applied entries up to index {commit}.";
+        why "After {client}'s read arrived, a quorum ({servers}) acknowledged {me} as the leader. {me} has applied entries up to index {commit}.",
+        decides Reply;
     ANSWER_READ = "answer-read", "Raft thesis §6.4", Switch::Fixed,
         "If a leader serves a read without confirming its leadership, it may return a stale value.",
         ["leader, on a read:", "  reply from the state machine"], line 1,
         what "{me} serves {client}'s read from its state machine.",
-        why "{me} has applied entries up to index {commit}.";
+        why "{me} has applied entries up to index {commit}.",
+        decides Reply;
     READ_BY_LEASE = "read-by-lease", "Raft thesis §6.4.1", Switch::Fixed,
         "While the leader's lease is valid, no other server can be elected, so the leader serves reads without contacting its followers.",
         ["leader, on a read:", "  if the lease is valid:", "    reply from the state machine"], line 2,
         what "{me} serves {client}'s read from its state machine.",
-        why "{me}'s lease is valid for another {left}. {me} has applied entries up to index {commit}.";
+        why "{me}'s lease is valid for another {left}. {me} has applied entries up to index {commit}.",
+        decides Reply;
     RENEW_LEASE = "renew-lease", "Raft thesis §6.4.1", Switch::Fixed,
         "When a majority acknowledges a heartbeat, the leader gains a lease, because no other leader can be elected within an election timeout of when the heartbeat was sent. The lease is shorter than the election timeout, to allow for clock drift.",
         ["when a majority acknowledges a heartbeat:", "  lease := sent + election timeout / (1 + clock drift)"], line 1,

@@ -10,7 +10,8 @@ rules! {
         ["on request key=value:", "  counter := counter + 1", "  register[key] := (counter, me, value)", "  reply to the client"],
         what "{me} stores {command}.",
         why "{me} gives {command} the timestamp {stamp} without consulting any other node.",
-        claims [is stored(me, stamp)];
+        claims [is stored(me, stamp)],
+        decides Reply;
     TELL_THE_OTHERS = "tell-the-others", "Our own rule", Switch::Fixed,
         "When a node accepts a client's write, it sends the write to every other node once. The node does not resend lost messages.",
         ["for each other node:", "  send Write(key, value, timestamp)"],
@@ -31,5 +32,6 @@ rules! {
         "A node serves a read from its own replica, so the value may be stale.",
         ["on request get key:", "  reply with register[key]"], line 1,
         what "{me} serves {client}'s read from its own replica.",
-        why "{me} does not consult any other node.";
+        why "{me} does not consult any other node.",
+        decides Reply;
 }

@@ -194,7 +194,7 @@ impl Protocol for TwoPhaseCommit {
     }
 
     fn outcomes(now: &Present<Self>) -> Vec<Outcome> {
-        Vec::from_iter(super::outcome::of(now))
+        super::outcome::all(now)
     }
 
     fn task(now: &Present<Self>) -> Option<Task> {

@@ -26,7 +26,8 @@ rules! {
         ["on Prepare, if unable to commit:", "  log abort, and release the locks", "  reply Vote(no)"], line 2,
         what "{me} votes no.",
         why "It cannot book the {key}, so it aborts without waiting for the decision.",
-        claims [is voted(me, no), is decided(me, abort), is sent(me, Vote)];
+        claims [is voted(me, no), is decided(me, abort), is sent(me, Vote)],
+        decides Transaction;
     REPEAT_VOTE = "repeat-vote", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "A participant never changes its vote. One that has aborted votes no.",
         ["on Prepare, if already prepared or decided:", "  reply Vote(no) if aborted, and otherwise Vote(yes)"], line 1,
@@ -38,7 +39,8 @@ rules! {
         ["if not prepared:", "  log abort, and release the locks"], line 1,
         what "{me} aborts on its own, and releases its lock on {key}.",
         why "It has no record of a yes vote, so it assumes that the coordinator cannot commit.",
-        claims [is decided(me, abort)];
+        claims [is decided(me, abort)],
+        decides Transaction;
     COUNT_VOTE = "count-vote", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "The coordinator collects the votes in memory.",
         ["on Vote:", "  remember the sender's vote"], line 1,
@@ -50,23 +52,27 @@ rules! {
         what "{me} can commit the transaction.",
         why "All participants voted yes: {all|}. With the rule off, yes votes from {majority|} are enough.",
         claims [is voted(voters, yes), is everyone(all)],
-        counts voters through COUNT_VOTE: "voted to commit";
+        counts voters through COUNT_VOTE: "voted to commit",
+        decides Transaction;
     ABORT_ON_NO = "abort-on-no", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "A single no vote aborts the transaction.",
         ["on Vote(no):", "  log abort"], line 1,
         what "{me} has to abort the transaction.",
         why "{voters} voted no.",
-        claims [is voted(voters, no)];
+        claims [is voted(voters, no)],
+        decides Transaction;
     ABORT_ON_TIMEOUT = "abort-on-timeout", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "If a vote does not arrive in time, the coordinator aborts. That is safe, because no participant can have committed before the coordinator decides.",
         ["on vote timeout:", "  log abort"], line 1,
         what "{me} times out, and has to abort the transaction.",
-        why "It has no vote from {missing}, and a missing vote may be a no.";
+        why "It has no vote from {missing}, and a missing vote may be a no.",
+        decides Transaction;
     ABORT_ON_REQUEST = "abort-on-request", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "Until the coordinator has decided, the client can ask it to abort.",
         ["on the client's request to abort, if undecided:", "  log abort"], line 1,
         what "{me} starts to abort the transaction.",
-        why "The client asked it to {wanted} before it had made a decision.";
+        why "The client asked it to {wanted} before it had made a decision.",
+        decides Transaction;
     PERSIST_DECISION = "persist-decision", "Bernstein, Hadzilacos and Goodman, chapter 7", safety(&["decision_not_persisted"], "Atomicity"),
         "The coordinator persists its decision before it tells any participant. Once the fsync finishes, the decision survives any crash. For a commit, that instant is the commit point.",
         ["after deciding:", "  log the decision, and fsync", "  send the decision"], line 1,
@@ -88,7 +94,8 @@ rules! {
         ["on Commit or Abort:", "  log the decision", "  commit or abort, and release the locks", "  reply Ack to the coordinator"], line 2,
         what "{me} {acts}, and releases its lock on {key}.",
         why "It has learned the decision from {sender}.",
-        claims [is decided(me, acts), mentions committed()];
+        claims [is decided(me, acts), mentions committed()],
+        decides Learning;
     ALREADY_DECIDED = "already-decided", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "A decision is final. A participant that receives another one only acknowledges it.",
         ["on Commit or Abort, if already decided:", "  reply Ack to the coordinator"], line 1,
@@ -110,7 +117,8 @@ rules! {
         ["on resend timeout:", "  resend the decision to those that have not acknowledged it"], line 1,
         what "{me} resends {message} to {missing}.",
         why "It has not received every acknowledgment yet.",
-        claims [is sent(me, missing, message)];
+        claims [is sent(me, missing, message)],
+        decides Announcement;
     NO_ABORT_AFTER_YES = "no-abort-after-yes", "Bernstein, Hadzilacos and Goodman, chapter 7", safety(&["abort_on_timeout"], "Atomicity"),
         "A participant that has voted yes must not abort on its own, however long it waits, because the coordinator may have decided to commit.",
         ["on decision timeout, if prepared:", "  do not abort", "  keep the locks"], line 1,
@@ -125,19 +133,22 @@ rules! {
         ["on decision timeout, if a rule is off:", "  commit or abort, and release the locks"], line 1,
         what "{me} {acts} without knowing the decision.",
         why "The rule that forbids this is off.",
-        claims [is decided(me, acts), mentions committed()];
+        claims [is decided(me, acts), mentions committed()],
+        decides Transaction;
     ASK_FOR_DECISION = "ask-for-decision", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "A prepared participant that times out asks the coordinator for the decision. With cooperative termination, it also asks the other participants. It is blocked while no node that it can reach knows the decision.",
         ["on decision timeout, if prepared:", "  send DecisionRequest to the coordinator", "  with cooperative termination, also to every participant"], line 1,
         what "{me} asks {asked} for the decision.",
         why "It has voted yes, and does not know the outcome. Its last request got no reply, so {blocked|} is blocked.",
-        claims [is sent(me, asked, DecisionRequest), is voted(me, yes), is blocked(blocked)];
+        claims [is sent(me, asked, DecisionRequest), is voted(me, yes), is blocked(blocked)],
+        decides Blocking;
     TELL_DECISION = "tell-decision", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "A node that knows the decision tells any participant that asks. A participant that has not voted yet aborts first, so that it has a decision to tell.",
         ["on DecisionRequest:", "  if not prepared and undecided: abort", "  if decided: reply Commit or Abort"], line 2,
         what "{me} replies to {asker} with {message}.",
         why "It has a decision, so {asker} need not wait any longer.",
-        claims [is sent(me, asker, message)];
+        claims [is sent(me, asker, message)],
+        decides Announcement;
     CANNOT_TELL = "cannot-tell", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "A node that does not know the decision ignores a request for it.",
         ["on DecisionRequest, if the decision is unknown:", "  ignore it"], line 1,
@@ -147,13 +158,15 @@ rules! {
         "A coordinator that recovers with a start record but no decision aborts. No participant can have committed, because a decision is logged before it is sent.",
         ["on recovery, with start but no decision:", "  log abort"], line 1,
         what "{me} has to abort the unfinished transaction.",
-        why "Its log has a start record but no decision, and it cannot tell whether all votes were yes, because votes are kept only in memory.";
+        why "Its log has a start record but no decision, and it cannot tell whether all votes were yes, because votes are kept only in memory.",
+        decides Transaction;
     RECOVER_DECIDED = "recover-decided", "Mohan, Lindsay and Obermarck 1986", Switch::Fixed,
         "A coordinator that recovers with a decision but no end record sends the decision again, because it no longer knows which participants have it.",
         ["on recovery, with a decision but no end:", "  send the decision to every participant"], line 1,
         what "{me} finds the {decision} record in its log.",
         why "There is no end record, so a participant may still be waiting for the decision.",
-        claims [is stored(me, decision)];
+        claims [is stored(me, decision)],
+        decides Announcement;
     RECOVER_PREPARED = "recover-prepared", "Bernstein, Hadzilacos and Goodman, chapter 7", Switch::Fixed,
         "A participant that recovers with a prepare record but no decision is still prepared. It takes its locks again, and asks for the decision. Without a prepare record, it aborts.",
         ["on recovery, with prepare but no decision:", "  take the locks again", "  send DecisionRequest"], line 1,
@@ -197,17 +210,20 @@ rules! {
         ["on recovery, with no record:", "  presume abort"], line 1,
         what "{me} finds no record of the transaction, so it presumes {decision}.",
         why "It sends nothing until it is asked.",
-        claims [is decided(me, decision), not sent(me, anything)];
+        claims [is decided(me, decision), not sent(me, anything)],
+        decides Transaction;
     NO_INFORMATION = "no-information", "Mohan, Lindsay and Obermarck 1986", Switch::Fixed,
         "With presumed abort, the coordinator replies Abort about a transaction that it does not know. That is safe, because it remembers a commit until every participant has acknowledged it.",
         ["on DecisionRequest, if the transaction is unknown:", "  reply Abort"], line 1,
         what "{me} replies to {asker} with Abort.",
         why "It has no commit record and is not collecting votes, so it presumes abort.",
-        claims [is sent(me, asker, Abort)];
+        claims [is sent(me, asker, Abort)],
+        decides Transaction;
     ABORT_FORGOTTEN = "abort-forgotten", "Our own rule", Switch::Fixed,
         "With presumed abort, a client's request cannot revive a forgotten transaction. The coordinator sends Abort instead, which frees a participant that never received Prepare. In a real system, that participant times out.",
         ["on the client's request, if the transaction is unknown:", "  send Abort to every participant"], line 1,
         what "{me} sends Abort to {participants}.",
         why "It has forgotten the transaction, so it presumes abort, whatever the client asks for.",
-        claims [is sent(me, participants, Abort)];
+        claims [is sent(me, participants, Abort)],
+        decides Transaction;
 }

@@ -182,7 +182,7 @@ impl Protocol for TwoPhaseCommitRaft {
     }
 
     fn outcomes(now: &Present<Self>) -> Vec<Outcome> {
-        Vec::from_iter(crate::protocols::two_phase_commit::outcome::of(now))
+        crate::protocols::two_phase_commit::outcome::all(now)
     }
 
     fn task(now: &Present<Self>) -> Option<Task> {

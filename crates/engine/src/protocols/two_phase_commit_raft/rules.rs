@@ -19,13 +19,15 @@ rules! {
         ["on becoming the leader:", "  wait until an entry of this term is committed", "  recover from the committed records"], line 1,
         also "{me} takes over as the coordinator.",
         why "It has committed an entry of its own term, so it has applied every earlier entry. The last record that it finds is the {last|} record.",
-        claims [is committed(me, own_term), is stored(me, last)];
+        claims [is committed(me, own_term), is stored(me, last)],
+        decides Announcement;
     PRESUME_ABORT = "presume-abort", "Our own rule", Switch::Fixed,
         "With the previous rule off, a new leader that has applied a start record but no decision tells the participants to abort, without logging anything.",
         ["on becoming the leader, if the rule is off:", "  send Abort to every participant"], line 1,
         what "{me} sends Abort to {participants} without logging it.",
         why "It has applied no decision, and the rule that makes it check the log is off.",
-        claims [is sent(me, participants, Abort)];
+        claims [is sent(me, participants, Abort)],
+        decides Transaction;
     NOT_COORDINATOR = "not-coordinator", "Our own rule", Switch::Fixed,
         "A server that is not acting as the coordinator ignores votes and acknowledgments. It does reply to a DecisionRequest if it has applied the decision.",
         ["on Vote or Ack, if not the coordinator:", "  ignore it"], line 1,

@@ -175,14 +175,16 @@ rules! {
         what "{me} starts epoch {epoch} with {best}'s history. {me} discards {dropped|}.",
         why "Among the promises of {servers}, none has a more recent history than {best}'s, with currentEpoch = {current|} and last zxid {last}. Among the promises of {servers}, none has a higher last zxid than {highest|}, and the rule that compares epochs first is off.",
         claims [is promised(servers, epoch), is quorum(servers), is discarded(me, dropped)],
-        counts servers through COUNT_ACK_EPOCH: "epoch {epoch}";
+        counts servers through COUNT_ACK_EPOCH: "epoch {epoch}",
+        decides Election;
     KEEP_HISTORY = "keep-history", "ZooKeeper, Leader.lead", Switch::Fixed,
         "In ZooKeeper, a leader starts its epoch with its own history, because it has already rejected any follower with a more recent history.",
         ["when promised has a quorum:", "  currentEpoch := e'"], line 1,
         what "{me} starts epoch {epoch} with its own history.",
         why "{me} has received promises from a quorum: {servers}.",
         claims [is promised(servers, epoch), is quorum(servers)],
-        counts servers through COUNT_ACK_EPOCH: "epoch {epoch}";
+        counts servers through COUNT_ACK_EPOCH: "epoch {epoch}",
+        decides Election;
     EPOCH_BEFORE_ZXID = "epoch-before-zxid", "Zab, Phase 1, step l.1.2", safety(&["zxid_only"], "Primary Integrity"),
         "Histories are compared by currentEpoch, and then by last zxid. A higher currentEpoch wins even if the last zxid is lower.",
         ["f is at least as recent as f' if:", "  f'.currentEpoch < f.currentEpoch", "  or they are equal and f'.zxid <= f.zxid"];
@@ -213,7 +215,8 @@ rules! {
         ["otherwise:", "  send SNAP(state)"],
         what "{me} picks a snapshot (SNAP) to synchronize {follower}.",
         why "{follower} reported last zxid {old|}, which is older than the log that {me} can search. {me}'s history lacks {unknown|}, and {me} cannot be sure that {follower} has a zxid to truncate to.",
-        claims [not in_history(me, unknown)];
+        claims [not in_history(me, unknown)],
+        decides CatchUp;
     PREPARE_HISTORY = "prepare-history", "ZooKeeper, Learner.syncWithLeader", Switch::Fixed,
         "During synchronization, a follower buffers the leader's transactions until NEWLEADER arrives. After DIFF or TRUNC, the new transactions extend the follower's own history; after SNAP, they extend the leader's snapshot.",
         ["on DIFF or TRUNC: incoming := history", "on SNAP(state): incoming := state", "on PROPOSAL and COMMIT before NEWLEADER:", "  append to incoming"],
@@ -402,7 +405,8 @@ rules! {
         ["in broadcast, on a read:", "  reply from my local state"],
         what "{me} serves {client}'s read from its local state.",
         why "So far, {me} has delivered {delivered|nothing}.",
-        claims [is committed(me, delivered)];
+        claims [is committed(me, delivered)],
+        decides Reply;
     REFUSE_BEHIND = "refuse-behind", "ZooKeeper, Programmer's Guide", safety(&["serve_behind"], "Single System Image"),
         "If a client has seen more transactions than a server has delivered, that server rejects the client's read. Otherwise, the client would read a state that is older than one it has already seen.",
         ["on a client with lastSeen > last committed:", "  reject the client"],

@@ -7,8 +7,8 @@ use crate::web::lab::state::sharing::ScenarioText;
 use quorarium_core::link::Link;
 use quorarium_core::scenario::presets::{self, LECTURES, Preset};
 
-/// The record of two moves at the fourth stop of the lecture on replication, as its first version stored it.
-const FROZEN: &str = include_str!("../../../../../tests/data/frozen/what-if-1.txt");
+/// The record of two moves at the fourth stop of the lecture on replication.
+const RECORD: &str = "what-if=1_24.24.32.48_48.48.75.85";
 
 fn at_stop(lecture: &Preset, stop: usize, is_presenting: bool) -> LabState {
     let mut lab = LabState::new(crate::web::lab::state::open_session("cluster raft 1").unwrap());
@@ -170,9 +170,9 @@ fn a_reload_restores_the_answer_and_the_way_back() {
     act(&mut lab, "crash S5");
     let first = state(&lab);
     act(&mut lab, "isolate S4");
-    assert_eq!(lab.parameters().local.to_string(), FROZEN.trim());
+    assert_eq!(lab.parameters().local.to_string(), RECORD);
 
-    let mut again = reloaded(&lab, FROZEN.trim().strip_prefix("what-if=").unwrap());
+    let mut again = reloaded(&lab, RECORD.strip_prefix("what-if=").unwrap());
     assert_eq!((state(&again), again.is_reading()), (state(&lab), true));
     assert_eq!(again.place().count(), lab.place().count());
     send(&mut again, Command::Back);

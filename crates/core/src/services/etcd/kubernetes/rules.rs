@@ -213,19 +213,22 @@ rules! {
         ["bind the pod"],
         what "{me} asks the API server to bind {pod} to {node}.",
         why "A kubelet learns of its pods only from the API server.",
-        claims [is sent(me)];
+        claims [is sent(me)],
+        decides Binding;
 
     START_CONTAINER = "start-container", "Kubernetes, kubelet.go", Switch::Fixed,
         "A kubelet starts the pods that are bound to its node.",
         ["for each pod bound to me that is not running: start"],
         what "{me} starts the container of {pod}.",
-        why "The pod is bound to {me} but is not running there yet.";
+        why "The pod is bound to {me} but is not running there yet.",
+        decides Start;
 
     STOP_CONTAINER = "stop-container", "Kubernetes, kubelet.go", Switch::Fixed,
         "A kubelet stops a pod when it learns that the pod has been deleted. If the kubelet loses contact with the API server, it keeps its pods running.",
         ["for each container whose pod is deleted: stop"],
         what "{me} stops the container of {pod}.",
-        why "{reason}.";
+        why "{reason}.",
+        decides Stop;
 
     REPORT = "report", "Kubernetes, kubelet.go and kubelet_node_status.go", Switch::Fixed,
         "A kubelet reports the actual status of its node and its pods to the API server.",
@@ -273,7 +276,8 @@ rules! {
         ["after 30 s with a taint: delete the node's pods"],
         what "{me} asks the API server to delete {pod}.",
         why "{node} has been tainted for {toleration}.",
-        claims [is sent(me)];
+        claims [is sent(me)],
+        decides Eviction;
 
     LOOK_AT_LEASE = "look-at-lease", "client-go, leaderelection.go", Switch::Fixed,
         "In Kubernetes leader election, a candidate reads the Lease object unless it is sure that it already holds the Lease.",

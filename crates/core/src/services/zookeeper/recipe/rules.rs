@@ -40,18 +40,21 @@ rules! {
         "The Kafka controller watches the znode that it created to win the election. If the znode is deleted or belongs to another broker, the controller resigns and joins the next election.",
         ["on an event: read the znode, with a watch", "if it is not mine: resign, and run for election"], line 1,
         what "{me} resigns as controller.",
-        why "The znode {path} was deleted or now belongs to another broker.";
+        why "The znode {path} was deleted or now belongs to another broker.",
+        decides Doubt;
 
     CHECK_EPOCH = "check-epoch", "Kafka, KafkaZkClient.scala", Switch::Efficiency { costs: "a deposed controller can overwrite its successor's writes" },
         "The Kafka controller sends each write in an atomic multi request, which also checks that the version of the controller epoch znode has not changed.",
         ["multi check epoch version=mine ; set"],
-        why "The write succeeds only if {path} is still at version {epoch}.";
+        why "The write succeeds only if {path} is still at version {epoch}.",
+        decides ConditionalWrite;
 
     STAY_IN_SESSION = "stay-in-session", "Kafka, KafkaZkClient.scala", Switch::Fixed,
         "The Kafka controller retries a write that failed with ConnectionLoss, but it abandons the write if its session has expired.",
         ["on ConnectionLoss: retry", "on SessionExpired: drop the write"], line 1,
         what "{me} abandons its write, which failed with {error}.",
-        why "The session in which {me} was the controller has ended.";
+        why "The session in which {me} was the controller has ended.",
+        decides LockedWrite;
 
     REGISTER_AGAIN = "register-again", "ZooKeeper, Sessions", Switch::Efficiency { costs: "a running instance stays unregistered" },
         "Reconnecting does not restore an expired session's ephemeral znodes, so a service instance must register again if its session expires.",
@@ -62,7 +65,8 @@ rules! {
         "A watch fires only once, so the client sets a new watch when it rereads the znode after an event.",
         ["on an event: read, with a watch"],
         what "{me} reads {path} again, with a new watch.",
-        why "The watch event does not include the new data, and the old watch will not fire again.";
+        why "The watch event does not include the new data, and the old watch will not fire again.",
+        decides Watch;
 
     PASS_WHEN_GONE = "pass-when-gone", "ZooKeeper, Recipes: Barriers", Switch::Efficiency { costs: "a client can pass a barrier that is still in place" },
         "A client passes a barrier only when an exists request shows that the barrier znode is gone. The client does not pass just because its watch has fired, since the znode may only have been modified or may have been created again.",
