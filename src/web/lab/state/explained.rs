@@ -2,6 +2,7 @@
 
 use super::run::LabRun;
 use quorarium_core::explain::stall::{RollCall, WaitSubject, WhyNot};
+use quorarium_core::explain::what_if::Decided;
 use quorarium_core::explain::why::{About, Quorum, Why};
 use quorarium_core::picture::parts::target::Target;
 use quorarium_core::scene::Scene;
@@ -31,9 +32,11 @@ pub(crate) enum Order {
     WaitFirst,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) enum Question {
     Why(About),
+    /// The headline of a what-if.
+    Decided(Decided),
     WhyNot(WaitSubject),
 }
 
@@ -47,8 +50,9 @@ impl Question {
         }
     }
 
-    fn answer(self, session: &Session) -> Option<(Option<Why>, Option<WhyNot>)> {
-        match self {
+    fn answer(&self, session: &Session) -> Option<(Option<Why>, Option<WhyNot>)> {
+        match *self {
+            Question::Decided(ref decided) => Some((Some(session.why_decided(decided)), None)),
             Question::Why(about) => Some((Some(session.why(about)?), None)),
             Question::WhyNot(subject) => {
                 let why_not = session.why_not(subject)?;
@@ -84,7 +88,7 @@ impl LabRun {
 
         let session = self.session();
         let answered =
-            questions.iter().find_map(|question| Some((*question, question.answer(session)?)));
+            questions.iter().find_map(|question| Some((question, question.answer(session)?)));
         let is_aside = matches!(answered, Some((Question::WhyNot(WaitSubject::BlockedClient), _)));
         let (why, why_not) = answered.map(|(_, answer)| answer).unwrap_or_default();
 

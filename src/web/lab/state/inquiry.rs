@@ -150,7 +150,7 @@ impl LabState {
         // In a what-if, the headline is its answer.
         if let Some(told) = self.shown_answer().filter(|_| self.inquiry.topic != Topic::Step) {
             all.extend(told.wait.map(Question::WhyNot));
-            all.extend(told.deciding_steps.first().map(|step| Question::Why(About::Step(*step))));
+            all.push(Question::Decided(told.decided.clone()));
         }
 
         if self.inquiry.topic != Topic::Step && !self.playback.is_running() {
