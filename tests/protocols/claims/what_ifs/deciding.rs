@@ -2,6 +2,7 @@
 
 use super::Stop;
 use super::routes::{ETCD_QUEUE, ONLY_ON_A_AND_C, play};
+use quorarium_core::explain::what_if::claim::{Because, OfEntry};
 
 /// Checks that the answer begins with the first phrase and has the others, and that Why? names a rule, unless that is empty.
 #[track_caller]
@@ -276,4 +277,17 @@ fn nothing_is_called_final_or_unconfirmed_once_a_guarantee_is_broken() {
 fn a_server_without_data_has_no_stale_copy() {
     let text = play(Stop::at("replace-a-member/2?stop=2"), &["restart C"]).text();
     assert!(text.contains("a majority again") && !text.contains("stale"), "{text}");
+}
+
+#[test]
+fn a_write_that_a_node_has_lost_with_its_disk_is_not_said_to_be_on_a_majority() {
+    let played = play(Stop::at("replace-a-member/6?stop=2"), &["pause C", "resume C"]);
+    let is_kept = |reason: &Because| {
+        matches!(reason, Because::Entry(OfEntry::LeaderHad { is_forced: false, .. }))
+    };
+    assert!(
+        played.told.findings.iter().flat_map(|finding| &finding.reasons).any(is_kept),
+        "{:?}",
+        played.told
+    );
 }

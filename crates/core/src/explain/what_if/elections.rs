@@ -7,6 +7,7 @@ use quorarium_engine::protocol::cluster::{NodeId, NodeSet};
 use quorarium_engine::protocol::command::CommandKind;
 use quorarium_engine::protocol::inspect::LogCell;
 use quorarium_engine::protocol::outcome::Decision;
+use quorarium_engine::protocol::quorum_sizes::QuorumKind;
 use quorarium_engine::sim::event::EventKind;
 use quorarium_engine::sim::world::World;
 
@@ -69,7 +70,10 @@ impl Election {
     ) -> Option<(Cited, OfEntry)> {
         let (leader, holders) = (self.leader, self.holders(is_entry));
         if holders.contains(leader) {
-            let is_forced = self.before.is_sound() && self.before.decided().iter().any(is_entry);
+            // A committed entry is no longer on a quorum if a node has lost its disk.
+            let is_on_quorum = self.before.membership().has_quorum(QuorumKind::Commit, holders);
+            let is_committed = self.before.decided().iter().any(is_entry);
+            let is_forced = self.before.is_sound() && is_committed && is_on_quorum;
             return Some((self.cited, OfEntry::LeaderHad { leader, is_forced }));
         }
 
