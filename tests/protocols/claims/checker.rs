@@ -65,6 +65,11 @@ impl<'f> Checker<'f> {
         }
     }
 
+    /// Takes note of an event, which may end the run's guarantees. A check that starts in the middle of a run needs the earlier ones.
+    pub fn note(&mut self, kind: EventKind) {
+        self.has_lost_guarantees |= kind.is_on_disk() && kind != EventKind::Backup;
+    }
+
     /// Checks everything that is said at a step.
     pub fn step(&mut self, before: &World, world: &World, event: &Event) {
         self.texts(before, world, event, &texts::of_step(world, event));
@@ -85,8 +90,8 @@ impl<'f> Checker<'f> {
 
     /// Checks these texts as if they were said at a step.
     pub fn texts(&mut self, before: &World, world: &World, event: &Event, texts: &[Text]) {
-        let loses_data = event.kind.is_on_disk() && event.kind != EventKind::Backup;
-        self.has_lost_guarantees |= loses_data || !world.is_sound();
+        self.note(event.kind);
+        self.has_lost_guarantees |= !world.is_sound();
 
         for text in texts {
             let oracles = oracles(world, text);

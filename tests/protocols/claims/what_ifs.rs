@@ -296,6 +296,9 @@ impl Sweep {
         let (run, text) = (format!("{}, {line}", stop.name), played.text());
 
         let mut checker = Checker::new(&mut self.findings, &run);
+        let earlier = (1..=played.span.from).filter_map(|step| played.session.record(step));
+        earlier.for_each(|record| checker.note(record.kind));
+
         let last = played.session.position();
         let claims = truth::claims(&played);
         visit(&played.session, played.span.from + 1..=last, |before, world, event| {
