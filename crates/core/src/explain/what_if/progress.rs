@@ -185,8 +185,7 @@ fn churn(change: &Change) -> Finding {
     finding.because(reason).at(first.map_or(change.end(), |(step, _)| step))
 }
 
-/// Why the cluster still works, and what becomes of a voter that the reader has cut off. A cluster that has lost no node says
-/// so only if there `is_nothing_else` to say.
+/// The quorum that the leader still reaches. If it reaches every node, that is reported only if there `is_nothing_else` to say.
 pub(super) fn majority(change: &Change, is_nothing_else: bool) -> Option<Finding> {
     let (before, world) = (&change.before, change.after);
     let leader = working_leader(world).filter(|leader| before.leader() == Some(*leader))?;
